@@ -214,7 +214,8 @@ let toolTests = ["CourseTestSupport", "TestTraits", "Course", "Console"]
 
 /// Returns a lesson's module, its test suite, and the program that hosts its servers for the grader.
 @MainActor func targets(of lesson: Lesson) -> [Target] {
-  let (number, name) = (lesson.number, lesson.name)
+  let number = lesson.number
+  let name = lesson.name
   let folder = "\(number)-\(name)"
   let isMine = environment.ownLessons?.contains(number) ?? (mine.contains(number) || edited?.lesson == number)
   let isOpen = environment.variant.contains("open-\(number)") || edited?.lesson == number && edited?.isOpen == true

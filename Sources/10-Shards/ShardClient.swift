@@ -145,7 +145,10 @@ public struct ShardClient: ServiceClient {
       if case .registered(let caller)? = reply { lastCall = CallID(caller: caller, sequence: 0) }
       return firstStep()
     case .routing(var router):
-      defer { (activity, routes) = (.routing(router), router.routes) }
+      defer {
+        activity = .routing(router)
+        routes = router.routes
+      }
       return router.step(after: reply)
     case .moving(var mover):
       let next = mover.step(after: reply)

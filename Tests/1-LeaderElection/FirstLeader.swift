@@ -13,7 +13,7 @@ struct FirstLeader {
   @Test("A cluster of any size elects a leader", .graded("§5.2"), arguments: [1, 2, 3, 4, 5, 7])
   func isElected(servers: Int) {
     // A design that does not support a single voter is excused here, because another test covers that case.
-    lab.excusingSoleVoter.examine(servers: servers, seeds: 20, covering: .election, .electedLeader) { cluster in
+    lab.allowingSingleVoterStall.examine(servers: servers, seeds: 20, covering: .election, .electedLeader) { cluster in
       let leader = try cluster.awaitLeader()
       try cluster.run(for: .seconds(1))
       try require(

@@ -29,17 +29,17 @@ struct NewerTerms {
     if kind == .requestVote {
       try require(
         step.vote?.granted == true, .progress(.voteRule),
-        "Expected \(step.server) to vote for S3, since it has not voted in the new term, but it \(step.verdict).")
+        "Expected \(step.server) to vote for S3, since it has not voted in the new term, but it \(step.voteOutcome).")
     }
     if kind == .appendEntries {
       try require(
         step.after?.role == .follower(of: 3), .progress(.roles),
         "Expected \(step.server) to follow S3 after a heartbeat from S3 with a higher term, but it did not.")
       try lab.conventions.require(
-        step.answer?.outcome == .matched(through: 0), .convention(.roles),
+        step.appendEntriesReply?.outcome == .matched(through: 0), .convention(.roles),
         """
         Expected \(step.server) to answer its leader's heartbeat with "matched through 0", but got \
-        \(step.answer?.outcome.description ?? "no reply").
+        \(step.appendEntriesReply?.outcome.description ?? "no reply").
         """,
         advice: "Check how a server replies to a heartbeat from the current leader.")
     }
@@ -112,10 +112,11 @@ struct NewerTerms {
         cluster.role(1) == .candidate(votes: [1]), .convention(.staleTerm),
         "Expected S1 to remain a candidate in term 3 after a heartbeat from term 2, but \(cluster.summary(of: [1])).")
       try require(
-        step.answer?.term == 3, step.answer == nil ? .convention(.staleTerm) : .convention(.currentTerm),
+        step.appendEntriesReply?.term == 3,
+        step.appendEntriesReply == nil ? .convention(.staleTerm) : .convention(.currentTerm),
         """
         Expected S1 to reply to the stale leader with term 3, but got \
-        \(step.answer.map { "term \($0.term)" } ?? "no reply").
+        \(step.appendEntriesReply.map { "term \($0.term)" } ?? "no reply").
         """)
     }
   }
@@ -203,16 +204,16 @@ struct NewerTerms {
       for (number, term): (RequestNumber, Term) in [(7, 2), (0, 2), (9, 1)] {
         let step = try cluster.inject(cluster.heartbeat(term: term, number: number), from: 2, to: 1)
         // A server may drop the stale request from term 1 without a reply.
-        guard step.answer != nil || term == 2 else { continue }
+        guard step.appendEntriesReply != nil || term == 2 else { continue }
         try require(
-          step.answer != nil, .progress(.roles),
+          step.appendEntriesReply != nil, .progress(.roles),
           "Expected S1 to reply to an AppendEntries request, but it sent no reply.",
           advice: "Check that every path through the handler sends a reply.")
         try require(
-          step.answer?.number == number, .convention(.requestNumbers),
+          step.appendEntriesReply?.number == number, .convention(.requestNumbers),
           """
           Expected S1's reply to echo request number \(number), but got \
-          \(step.answer.map { "\($0.number)" } ?? "none").
+          \(step.appendEntriesReply.map { "\($0.number)" } ?? "none").
           """)
       }
     }

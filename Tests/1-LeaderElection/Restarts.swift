@@ -24,7 +24,8 @@ struct Restarts {
   func all(servers: Int) {
     // A design that does not support a single voter is excused here, because another test covers that case. Seed 3 is
     // always among the seeds.
-    lab.excusingSoleVoter.alwaysRunning(seeds: 3).examine(servers: servers, seeds: 5, covering: .crash, .restart) {
+    lab.allowingSingleVoterStall.alwaysRunning(seeds: 3).examine(servers: servers, seeds: 5, covering: .crash, .restart)
+    {
       cluster in
       for _ in 1...3 {
         let oldLeader = try cluster.awaitLeader()

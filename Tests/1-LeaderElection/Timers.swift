@@ -17,7 +17,7 @@ struct Timers {
       let voteStep = try cluster.inject(cluster.voteRequest(term: 1), from: 2, to: 1)
       try cluster.expectVote(
         true, in: voteStep,
-        "Expected S1 to vote for S2, since it has not voted in term 1, but it \(voteStep.verdict).")
+        "Expected S1 to vote for S2, since it has not voted in term 1, but it \(voteStep.voteOutcome).")
       try require(
         voteStep.arms(.election), .convention(.electionTimer),
         "Expected S1 to restart its election timer when it voted for S2, but it did not.")
@@ -28,7 +28,7 @@ struct Timers {
           !refusalStep.arms(.election), .convention(.electionTimer),
           """
           S1 voted for S2 in term 1, and then \(candidate) requested a vote in term \(term). Expected S1 to refuse and \
-          leave its election timer unchanged, but the timer restarted and S1 \(refusalStep.verdict).
+          leave its election timer unchanged, but the timer restarted and S1 \(refusalStep.voteOutcome).
           """)
       }
     }
@@ -68,11 +68,11 @@ struct Timers {
         """)
       // A step's `answer` is the AppendEntries reply that the server sent.
       try cluster.conventions.require(
-        staleStep.answer?.outcome == .refused, .convention(.staleTerm),
+        staleStep.appendEntriesReply?.outcome == .refused, .convention(.staleTerm),
         "Expected S1, which is in term 2, to refuse a heartbeat from term 1, but it sent no refusal.")
       try cluster.conventions.require(
-        staleStep.answer?.term == 2, .convention(.currentTerm),
-        "Expected S1's refusal to carry its own term, 2, but got term \(staleStep.answer?.term ?? 0).")
+        staleStep.appendEntriesReply?.term == 2, .convention(.currentTerm),
+        "Expected S1's refusal to carry its own term, 2, but got term \(staleStep.appendEntriesReply?.term ?? 0).")
     }
   }
 

@@ -48,7 +48,7 @@ struct Clients {
       try setUp(&cluster)
       /// Has C2 write to the shard, on a copy of the cluster.
       func expectWriteSucceeds(_ cluster: inout Cluster) throws {
-        try cluster.branch { cluster in
+        try cluster.runOnCopy { cluster in
           try cluster.perform(.append("a", bytes("y")))
           try cluster.expectNothingLost()
         }
@@ -59,7 +59,7 @@ struct Clients {
 
       // A write to the frozen shard waits for the install.
       let contents = try cluster.freeze(version: 2, at: 1)
-      try cluster.branch { cluster in
+      try cluster.runOnCopy { cluster in
         let callIndex = cluster.submit(.append("a", bytes("y")))
         try cluster.run(for: .seconds(3))
         try cluster.install(contents, version: 2, at: 2)
@@ -201,7 +201,7 @@ struct Clients {
   func queued() {
     lab.examine(servers: 3) { cluster in
       try setUp(&cluster)
-      try cluster.branch { cluster in
+      try cluster.runOnCopy { cluster in
         let invalidCommands = [
           [0xFF], ShardCommand.store([0xFF]).bytes,
           ShardCommand.store(StoreCommand.get(String(repeating: "a", count: 2000)).bytes).bytes,
@@ -243,7 +243,7 @@ struct Clients {
           advice: "What does the client do after a round in which no group served the shard?")
       }
 
-      try cluster.branch { cluster in
+      try cluster.runOnCopy { cluster in
         try cluster.addClients()
         try expectFewRequests(&cluster, "No group has joined")
         try cluster.beginMap(1, owner: 1)

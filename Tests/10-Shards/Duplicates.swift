@@ -127,7 +127,7 @@ struct Duplicates {
 
       try cluster.install(version: 1, at: 1)
       try cluster.expect(put("a", halfShard, 1), at: 1, .done)
-      try cluster.branch { try expectSameLimit(afterRestoring: &$0, filledBy: put("m", halfShard, 2)) }
+      try cluster.runOnCopy { try expectSameLimit(afterRestoring: &$0, filledBy: put("m", halfShard, 2)) }
       try cluster.expect(
         put("m", halfShard, 2), at: 1, .done, .convention(.limits), "The write fills the shard exactly")
 

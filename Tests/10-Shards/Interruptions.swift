@@ -37,7 +37,7 @@ struct Interruptions {
     try setUp(&cluster)
     var isInterrupted = true
     for number in 1...60 where isInterrupted {
-      try cluster.branch { cluster in
+      try cluster.runOnCopy { cluster in
         var matchCount = 0
         let callIndex = cluster.submit(.leave(group: 2))
         let message = try cluster.intercept(in: callIndex) { envelope in

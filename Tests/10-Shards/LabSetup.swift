@@ -31,7 +31,7 @@ private let inheritedRuleAdvice: [Property: String] = [
 func makeLab(
   groupsOf size: Int, adjust: @escaping @Sendable (inout Settings, _ seed: UInt64) -> Void = { _, _ in }
 ) -> Lab<Submitted<ShardServer>> {
-  Lab(lesson: 10).advising(inheritedRuleAdvice).checkingHistory { try $0.expectLinearizable(within: $1) }
+  Lab(lesson: 10).overridingAdvice(inheritedRuleAdvice).checkingHistory { try $0.expectLinearizable(within: $1) }
     .usingClusters { count, settings, link, seed, trace in
       var settings = settings
       var link = link

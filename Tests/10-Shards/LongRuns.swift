@@ -33,25 +33,25 @@ struct LongRuns {
   }
 
   private func submitRandomAdminCommand(by client: ClientID, in cluster: inout Cluster) {
-    let group = cluster.shardGroups[cluster.number(in: 0...2)]
-    let move = AdminCommand.move(shard: cluster.number(in: 1...3), to: group.id)
+    let group = cluster.shardGroups[cluster.randomNumber(in: 0...2)]
+    let move = AdminCommand.move(shard: cluster.randomNumber(in: 1...3), to: group.id)
     let commands = [.join(group), .join(group), .leave(group: group.id), move, move, move, .resume]
-    cluster.submit(commands[cluster.number(in: 0...6)], by: client)
+    cluster.submit(commands[cluster.randomNumber(in: 0...6)], by: client)
   }
 
   private func submitRandomStoreCommand(by client: ClientID, in cluster: inout Cluster) {
-    let key = ["a", "m", "b", "c", "k"][cluster.number(in: 0...4)]
+    let key = ["a", "m", "b", "c", "k"][cluster.randomNumber(in: 0...4)]
     let value = bytes("\(cluster.calls.count) ")
     let commands: [StoreCommand] = [
       .get(key), .get(key), .get(key), .append(key, value), .append(key, value), .append(key, value), .put(key, value),
       .delete(key), .compareAndSwap(key, nil, value),
     ]
-    cluster.submit(commands[cluster.number(in: 0...8)], by: client)
+    cluster.submit(commands[cluster.randomNumber(in: 0...8)], by: client)
   }
 
   /// Sometimes cuts a client off from a random group, or reconnects it to all.
   private func changeConnectivity(of client: ClientID, in cluster: inout Cluster) {
-    let group = cluster.groups[cluster.number(in: 0...3)].servers
+    let group = cluster.groups[cluster.randomNumber(in: 0...3)].servers
     if cluster.chance(0.03) { cluster.world { $0.cutOff(client, from: group) } }
     if cluster.chance(0.08) { cluster.connect(client, to: cluster.servers) }
   }

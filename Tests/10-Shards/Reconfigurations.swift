@@ -51,7 +51,7 @@ struct Reconfigurations {
       for command in joins + leaves + moves + [.leave(group: 4)] + moves + [.join(group(1))] {
         // Another mover runs the same command on a copy of the cluster.
         var otherMoversMap = oldMap
-        try cluster.branch { cluster in
+        try cluster.runOnCopy { cluster in
           try cluster.perform(command, by: 4)
           otherMoversMap = try cluster.maps().current
         }

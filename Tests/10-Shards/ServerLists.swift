@@ -46,7 +46,7 @@ struct ServerLists {
 
       // Try every set of up to three servers. The unused groups are {S5, S6} and {S7, S8}.
       for list in (1...cluster.servers.bits).map(ServerSet.init(bits:)) where list.count <= 3 {
-        try cluster.branch { cluster in
+        try cluster.runOnCopy { cluster in
           guard list.isSubset(of: [5, 6]) || list.isSubset(of: [7, 8]) else {
             return try expectRefusal(of: list, in: &cluster)
           }

@@ -59,7 +59,7 @@ struct Versions {
         for id in 1...2 where id != owner { try cluster.expectWrongGroup(at: id, "The group does not own the shard") }
 
         for (request, id) in sentRequests {
-          try cluster.branch { cluster in
+          try cluster.runOnCopy { cluster in
             let slotBefore = try cluster.slots(of: id)[1]
             try cluster.send(request, toGroup: id)
             let slotAfter = try cluster.slots(of: id)[1]

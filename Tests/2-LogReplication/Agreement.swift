@@ -14,7 +14,7 @@ struct Agreement {
   @Test("A new leader appends and commits a no-op entry", .graded("§8"), arguments: 1...7)
   func beginsWithNoop(servers: Int) {
     // A design that does not support a single voter is excused here, because another test covers that case.
-    lab.excusingSoleVoter.examine(servers: servers, seeds: 5, covering: .electedLeader) { cluster in
+    lab.allowingSingleVoterStall.examine(servers: servers, seeds: 5, covering: .electedLeader) { cluster in
       let leader = try cluster.awaitLeader()
       let position = at(cluster.term(leader), 1)
       // From lab 5 on, a cluster's first leader appends its configuration instead.
@@ -31,7 +31,7 @@ struct Agreement {
 
     // A sole voter appends another no-op when it is reelected after a restart.
     guard servers == 1 else { return }
-    lab.excusingSoleVoter.enforcing(.replication).examine(servers: 1) { cluster in
+    lab.allowingSingleVoterStall.enforcing(.replication).examine(servers: 1) { cluster in
       try cluster.awaitLeader()
       try cluster.restart(1)
       try cluster.awaitLeader()
@@ -46,7 +46,7 @@ struct Agreement {
     "A new leader immediately sends its no-op, without older entries", .graded("§5.2, §8"),
     arguments: [3, 5])
   func firstEntryIsSent(servers: Int) {
-    lab.examine(servers: servers, absent: ServerSet(first: servers), link: inOrder) { cluster in
+    lab.examine(servers: servers, absent: ServerSet(first: servers), link: .fifo) { cluster in
       // Every server starts with three entries from term 1.
       for id in cluster.servers { try cluster.start(id, holding: [1, 1, 1]) }
       let others = cluster.servers.subtracting([1])
@@ -78,7 +78,7 @@ struct Agreement {
   @Test(
     "All servers commit and apply proposed commands in order", .graded("§5.3"), arguments: 1...7)
   func basic(servers: Int) {
-    lab.excusingSoleVoter.examine(servers: servers, seeds: 5, covering: .electedLeader) { cluster in
+    lab.allowingSingleVoterStall.examine(servers: servers, seeds: 5, covering: .electedLeader) { cluster in
       for number in 1...10 { try cluster.commit(command(number)) }
 
       let commands = cluster.committed.compactMap { entry -> [UInt8]? in
@@ -133,7 +133,7 @@ struct Agreement {
       )
 
       // `recover` heals all faults, commits a command, and checks that all logs converge.
-      try cluster.recover()
+      try cluster.healAndExpectConvergence()
     }
   }
 
@@ -153,7 +153,7 @@ struct Agreement {
       try cluster.accept(command("a"), by: 1)
 
       // S2 sends an AppendEntries refusal from term 9.
-      try cluster.inject(cluster.reply(.refused, of: 9), from: 2, to: 1)
+      try cluster.inject(cluster.appendReply(.refused, term: 9), from: 2, to: 1)
       try require(
         !cluster.leads(1), .progress(.termRule),
         "Expected S1, the leader of term 1, to step down on a reply from term 9, but it is still the leader.")
@@ -274,7 +274,7 @@ struct Agreement {
 
     guard servers == 5 else { return }
     // The reply that completes a majority for index 2 acknowledges a later index.
-    lab.examine(servers: 5, link: inOrder) { cluster in
+    lab.examine(servers: 5, link: .fifo) { cluster in
       try cluster.startTerm(of: 1, with: [2, 3])
       try cluster.accept(command("a"), by: 1)
       try cluster.replicate(from: 1, to: [2])

@@ -26,7 +26,7 @@ struct BadNetworks {
         try cluster.run(for: .milliseconds(50))
       }
       // `recover` heals all faults, commits a command, and checks that all logs converge.
-      try cluster.recover()
+      try cluster.healAndExpectConvergence()
     }
   }
 
@@ -43,7 +43,7 @@ struct BadNetworks {
         if let leader = cluster.leader { _ = try cluster.propose(command(number), to: leader) }
         try cluster.run(for: .milliseconds(100))
       }
-      try cluster.recover()
+      try cluster.healAndExpectConvergence()
     }
   }
 
@@ -66,7 +66,7 @@ struct BadNetworks {
         \(leader) cannot receive replies. Expected its commit index to stay at \(oldCommitIndex), but it is \
         \(cluster.commitIndex(leader)).
         """)
-      try cluster.recover()
+      try cluster.healAndExpectConvergence()
     }
   }
 

@@ -45,7 +45,7 @@ struct Elections {
       if connected.count > servers / 2 { try cluster.commit(command("later"), by: connected) }
 
       // `recover` heals all faults, commits a command, and checks that all logs converge.
-      try cluster.recover()
+      try cluster.healAndExpectConvergence()
       let wronglyCommitted = cluster.committed.filter { $0.content == .command(command("lost 1")) }
       try require(
         wronglyCommitted.isEmpty, .safety(.leaderCompleteness),

@@ -49,7 +49,7 @@ struct Failures {
       for number in 1...20 { try cluster.commit(command(number), by: cluster.servers.subtracting([follower])) }
       try cluster.run(for: .seconds(1))
       // `recover` heals all faults, commits a command, and checks that all logs converge.
-      try cluster.recover()
+      try cluster.healAndExpectConvergence()
     }
   }
 
@@ -76,7 +76,7 @@ struct Failures {
     arguments: [1, 2, 3, 5])
   func all(servers: Int) {
     // A design that does not support a single voter is excused here, because another test covers that case.
-    lab.excusingSoleVoter.examine(servers: servers, seeds: 5, covering: .crash, .restart) { cluster in
+    lab.allowingSingleVoterStall.examine(servers: servers, seeds: 5, covering: .crash, .restart) { cluster in
       for round in 1...3 {
         for number in 1...3 { try cluster.commit(command("\(round).\(number)")) }
         for id in cluster.servers { try cluster.crash(id) }
@@ -121,7 +121,7 @@ struct Failures {
 
   @Test("All servers commit a burst of 50 commands within 300 ms", .graded("§5.3"), arguments: [1, 3])
   func slowApplier(servers: Int) {
-    lab.excusingSoleVoter.examine(servers: servers, seeds: 3, covering: .electedLeader) { cluster in
+    lab.allowingSingleVoterStall.examine(servers: servers, seeds: 3, covering: .electedLeader) { cluster in
       let leader = try cluster.awaitLeader()
       // Applying all 50 commands takes at least a second, which must not delay committing them.
       for id in cluster.servers { cluster.world { $0.setApplyTime(.milliseconds(20) ... .milliseconds(40), of: id) } }

@@ -26,12 +26,12 @@ struct LateReplies {
 
   @Test("A delayed conflict at an acknowledged index is ignored", .graded("§5.3"))
   func lateConflict() {
-    lab.examine(servers: 3, absent: [1], link: inOrder) { cluster in
+    lab.examine(servers: 3, absent: [1], link: .fifo) { cluster in
       // S1 starts with three entries from term 1. S2's log is empty, so it rejects S1's first request.
       try cluster.start(1, holding: [1, 1, 1])
       try cluster.startTerm(of: 1, with: [2])
       // Replicate one command, and keep copies of S2's replies.
-      let replies = try scenarios.record(.appendEntriesReply, ["a"], in: &cluster)
+      let replies = try scenarios.recordMessages(.appendEntriesReply, ["a"], in: &cluster)
       let conflicts = replies.filter { envelope in
         guard case .appendEntriesReply(let reply) = envelope.message, case .conflict = reply.outcome else {
           return false
@@ -57,7 +57,7 @@ struct LateReplies {
 
   @Test("Repeated conflicts never move nextIndex below 1", .graded("§5.3"))
   func emptyLog() {
-    lab.examine(servers: 3, absent: [1, 2, 3], link: inOrder) { cluster in
+    lab.examine(servers: 3, absent: [1, 2, 3], link: .fifo) { cluster in
       try cluster.start(1, holding: [1, 1, 1])
       try cluster.start(2, holding: [])
       try cluster.start(3, holding: [])
@@ -79,12 +79,12 @@ struct LateReplies {
 
   @Test("A refusal with a higher term deposes the leader and stops replication", .graded("§5.1, §5.3"))
   func newerTerm() {
-    lab.examine(servers: 3, link: inOrder) { cluster in
+    lab.examine(servers: 3, link: .fifo) { cluster in
       try cluster.startTerm(of: 1, with: [2])
       try cluster.replicate(from: 1, to: [2])
 
       // S3 sends an AppendEntries refusal from term 9.
-      let step = try cluster.inject(cluster.reply(.refused, of: 9), from: 3, to: 1)
+      let step = try cluster.inject(cluster.appendReply(.refused, term: 9), from: 3, to: 1)
       try require(
         cluster.term(1) == 9, .progress(.termRule),
         "Expected S1 to become a follower in term 9 after a refusal from that term, but \(cluster.summary(of: [1])).")
@@ -102,11 +102,11 @@ struct LateReplies {
 
   @Test("A refusal from the leader's own term is ignored", .graded("§5.3"))
   func refused() {
-    lab.examine(servers: 3, link: inOrder) { cluster in
+    lab.examine(servers: 3, link: .fifo) { cluster in
       try cluster.startTerm(of: 1, with: [2])
       let oldProgress = cluster.progress(of: 2, at: 1)
 
-      let step = try cluster.inject(cluster.reply(.refused, of: 1), from: 2, to: 1)
+      let step = try cluster.inject(cluster.appendReply(.refused, term: 1), from: 2, to: 1)
       let newProgress = cluster.progress(of: 2, at: 1)
       try require(
         newProgress == oldProgress, .convention(.followerProgress),

@@ -21,7 +21,7 @@ struct LongRuns {
   @Test("Replication stays safe under a random mix of faults", .graded("§5.3, §5.4"), arguments: 1...7)
   func faults(servers: Int) {
     // A design that does not support a single voter is excused here, because another test covers that case.
-    lab.excusingSoleVoter.examine(
+    lab.allowingSingleVoterStall.examine(
       servers: servers, seeds: 15, covering: .election, .electedLeader, .crash, .restart, .pause
     ) { cluster in
       // The seed determines which faults occur, and how often.
@@ -32,7 +32,7 @@ struct LongRuns {
         try proposeTwice(number, in: &cluster)
       }
       // `recover` heals all faults, commits a command, and checks that all logs converge.
-      try cluster.recover()
+      try cluster.healAndExpectConvergence()
     }
   }
 
@@ -55,7 +55,7 @@ struct LongRuns {
         try cluster.run(for: .milliseconds(250))
         if cluster.running.count <= 3 || number % 4 == 0 { try cluster.heal() }
       }
-      try cluster.recover()
+      try cluster.healAndExpectConvergence()
     }
   }
 

@@ -23,7 +23,7 @@ struct Pipelines {
     "The leader pipelines requests until the window is full", .graded("§5.3"),
     arguments: [1, 2, 4])
   func window(width: Int) {
-    lab.examine(servers: 3, settings: Settings(replication: ReplicationSettings(window: width)), link: inOrder) {
+    lab.examine(servers: 3, settings: Settings(replication: ReplicationSettings(window: width)), link: .fifo) {
       cluster in
       try cluster.startTerm(of: 1, with: [2])
       try cluster.replicate(from: 1, to: [2])
@@ -52,7 +52,7 @@ struct Pipelines {
   func batches(entries: Int) {
     let settings = Settings(
       replication: ReplicationSettings(batch: ReplicationSettings.Batch(entries: entries, bytes: 2000), window: 2))
-    lab.examine(servers: 3, settings: settings, link: inOrder) { cluster in
+    lab.examine(servers: 3, settings: settings, link: .fifo) { cluster in
       try cluster.startTerm(of: 1, with: [2])
       try cluster.replicate(from: 1, to: [2])
 
@@ -77,7 +77,7 @@ struct Pipelines {
 
   @Test("Each command is sent to each follower once", .graded("§5.3"), arguments: [3, 5])
   func bytes(servers: Int) {
-    lab.examine(servers: servers, seeds: 3, link: inOrder, covering: .electedLeader) { cluster in
+    lab.examine(servers: servers, seeds: 3, link: .fifo, covering: .electedLeader) { cluster in
       let leader = try cluster.awaitLeader()
       let others = cluster.servers.subtracting([leader])
       let initialByteCounts = others.map { cluster.simulation.world.traffic(from: leader, to: $0).bytes }
@@ -105,7 +105,7 @@ struct Pipelines {
     // First check the rule under random faults, and then with a fixed schedule.
     lab.enforcing(.requestNumbers).examine(servers: 3, seeds: 8) { try $0.proposeUnderFaults() }
 
-    lab.examine(servers: 3, link: inOrder) { cluster in
+    lab.examine(servers: 3, link: .fifo) { cluster in
       try cluster.startTerm(of: 1, with: [2])
       try cluster.fire(.heartbeat, of: 1)
       for letter in ["a", "b"] { try cluster.accept(command(letter), by: 1) }
@@ -125,7 +125,7 @@ struct Pipelines {
 
   @Test("A burst of commands is batched into a few requests", .graded("§5.3"))
   func burst() {
-    lab.examine(servers: 3, seeds: 3, link: inOrder, covering: .electedLeader) { cluster in
+    lab.examine(servers: 3, seeds: 3, link: .fifo, covering: .electedLeader) { cluster in
       let leader = try cluster.awaitLeader()
       // `coverage` counts the events of the run.
       let countAtStart = cluster.coverage[.message]
@@ -141,7 +141,7 @@ struct Pipelines {
   @Test(
     "A single command takes one request and one reply per follower", .graded("§5.3"), arguments: [2, 3, 5, 7])
   func single(servers: Int) {
-    lab.enforcing(.replication).examine(servers: servers, link: inOrder) { cluster in
+    lab.enforcing(.replication).examine(servers: servers, link: .fifo) { cluster in
       let others = cluster.servers.subtracting([1])
       try cluster.startTerm(of: 1, with: others)
       try cluster.replicate(from: 1, to: others)
@@ -149,7 +149,7 @@ struct Pipelines {
       let countAtStart = cluster.coverage[.message]
       try cluster.accept(command("a"), by: 1)
       // No heartbeat is needed: the leader sends the command at once, and commits it when the replies arrive.
-      for id in others { _ = try cluster.converse(1, with: id) }
+      for id in others { _ = try cluster.exchangeAppendEntries(between: 1, and: id) }
       try require(
         cluster.commitIndex(1) == 2, .convention(.replication),
         """
@@ -170,7 +170,7 @@ struct Pipelines {
 
   @Test("An idle leader sends only heartbeats, and lab 1's conventions still hold", .graded("§5.2"), arguments: [3, 5])
   func idle(servers: Int) {
-    if servers == 3 { scenarios.earlierConventions(Property.ofElections) }
+    if servers == 3 { scenarios.earlierConventions(Property.electionRules) }
     lab.examine(servers: servers, seeds: 3, covering: .electedLeader) { cluster in
       try cluster.commit(command("a"))
       try cluster.run(for: .milliseconds(300))

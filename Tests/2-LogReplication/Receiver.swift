@@ -27,13 +27,13 @@ struct Receiver {
       ]
       for (previous, expected) in cases {
         // Send a heartbeat from term 4. The step's `answer` is S2's reply.
-        let step = try cluster.inject(cluster.append([], after: previous, of: 4), from: 1, to: 2)
-        guard case .conflict(_, let hint)? = step.answer?.outcome else {
+        let step = try cluster.inject(cluster.appendRequest([], after: previous, term: 4), from: 1, to: 2)
+        guard case .conflict(_, let hint)? = step.appendEntriesReply?.outcome else {
           throw Violation(
             .convention(.logMatching),
             """
             Expected S2 to report a conflict because its log does not contain \(previous), but got \
-            "\(step.answer?.outcome.description ?? "no reply")".
+            "\(step.appendEntriesReply?.outcome.description ?? "no reply")".
             """, advice: "Check how a follower replies if its log lacks the request's previous position.")
         }
         try require(
@@ -72,7 +72,7 @@ struct Receiver {
       for (number, (previous, term)) in zip(RequestNumber(5).number..., requests) {
         let request = AppendEntries(
           term: term, number: RequestNumber(number), previous: previous, entries: [], commitIndex: 0)
-        let reply = try cluster.inject(.appendEntries(request), from: 1, to: 2).answer
+        let reply = try cluster.inject(.appendEntries(request), from: 1, to: 2).appendEntriesReply
         // A follower may drop the stale request from term 1 without a reply.
         guard reply != nil || term == 2 else { continue }
         try require(
@@ -96,11 +96,11 @@ struct Receiver {
       let farPosition = LogPosition(term: 1, index: Index(.max))
       let metadata = SnapshotMetadata(last: farPosition, configuration: cluster.simulation.configuration)
       let invalidMessages: [Message] = [
-        cluster.append([], after: farPosition, of: 1),
-        cluster.append(entries([1]), after: farPosition, of: 1),
-        cluster.reply(.matched(through: Index(.max)), of: 1),
-        cluster.reply(.conflict(at: farPosition, hint: farPosition), of: 1),
-        cluster.reply(.refused, of: 1),
+        cluster.appendRequest([], after: farPosition, term: 1),
+        cluster.appendRequest(entries([1]), after: farPosition, term: 1),
+        cluster.appendReply(.matched(through: Index(.max)), term: 1),
+        cluster.appendReply(.conflict(at: farPosition, hint: farPosition), term: 1),
+        cluster.appendReply(.refused, term: 1),
         .installSnapshot(InstallSnapshot(term: 1, snapshot: metadata, offset: 0, data: [], isLast: false)),
       ]
       for message in invalidMessages {

@@ -15,7 +15,7 @@ struct Repair {
     "Repairing a log takes one conflict per divergent term, not per entry", .graded("§5.3, end"),
     arguments: [1, 4, 10])
   func perTerm(terms: Int) {
-    lab.examine(servers: 3, absent: [1, 2, 3], link: inOrder) { cluster in
+    lab.examine(servers: 3, absent: [1, 2, 3], link: .fifo) { cluster in
       // The leader has 50 entries from each even term, and the follower has 50 from each odd term.
       let commonPrefix = Array(repeating: Term(1), count: 20)
       let lastTerm = UInt64(2 * terms)
@@ -48,7 +48,7 @@ struct Repair {
 
   @Test("A follower that is a thousand entries behind catches up in a few requests", .graded("§5.3"))
   func farBehind() {
-    lab.examine(servers: 3, absent: [1, 2, 3], link: inOrder) { cluster in
+    lab.examine(servers: 3, absent: [1, 2, 3], link: .fifo) { cluster in
       try cluster.start(1, holding: Array(repeating: 1, count: 1000))
       try cluster.start(2, holding: [1, 1, 1])
       try cluster.start(3, holding: [])
@@ -87,7 +87,7 @@ struct Repair {
 
   @Test("Dropped replies do not stall replication", .graded("§5.3"))
   func lostReplies() {
-    lab.examine(servers: 2, seeds: 5, link: inOrder, covering: .electedLeader, .lostMessage) { cluster in
+    lab.examine(servers: 2, seeds: 5, link: .fifo, covering: .electedLeader, .lostMessage) { cluster in
       let leader = try cluster.awaitLeader()
       let other: ServerID = leader == 1 ? 2 : 1
       try cluster.run(for: .milliseconds(100))

@@ -46,7 +46,7 @@ struct Crashes {
           copy.world { $0.crash(victim, afterEffects: effectCount) }
           try runScenario(&copy)
           // `recover` heals all faults, commits a command, and checks that all logs converge.
-          try copy.recover()
+          try copy.healAndExpectConvergence()
           // The harness checks `covering` on the original cluster, so pass it the copy's event counts.
           cluster.simulation.world.coverage = copy.coverage
         }
@@ -76,7 +76,7 @@ struct Crashes {
         try cluster.run(for: .milliseconds(200))
         try cluster.startAll()
       }
-      try cluster.recover()
+      try cluster.healAndExpectConvergence()
     }
   }
 
@@ -175,7 +175,7 @@ struct Crashes {
         cluster.simulation.world.coverage = copy.coverage
         // Whether or not the failure has stopped it, S1 restarts from what is on its disk, which works again.
         try copy.crash(1)
-        try copy.recover()
+        try copy.healAndExpectConvergence()
         // Whatever the failure left in the journal must not hide what S1 has saved since.
         try copy.restart(1)
       }

@@ -42,7 +42,7 @@ struct LongRuns {
         if number % 4 == 0 { cluster.world { $0.crash(victim, afterEffects: number % 7) } }
       }
       // `recover` heals all faults, commits a command, and checks that all logs converge.
-      try cluster.recover()
+      try cluster.healAndExpectConvergence()
     }
   }
 
@@ -73,7 +73,7 @@ struct LongRuns {
           for id in cluster.servers.subtracting(cluster.running).prefix(1) { try cluster.start(id) }
         }
       }
-      try cluster.recover()
+      try cluster.healAndExpectConvergence()
     }
   }
 }

@@ -30,7 +30,7 @@ struct Restarts {
         try cluster.commit(command("after \(id)"))
       }
       // `recover` heals all faults, commits a command, and checks that all logs converge.
-      try cluster.recover()
+      try cluster.healAndExpectConvergence()
     }
   }
 
@@ -48,7 +48,7 @@ struct Restarts {
         for id in minority { try cluster.start(id) }
         try cluster.awaitApplied(position)
       }
-      try cluster.recover()
+      try cluster.healAndExpectConvergence()
     }
   }
 
@@ -95,21 +95,24 @@ struct Restarts {
       // If the server already knows the term, the vote is the only state that changes.
       if knowsTerm { try cluster.depose(2) }
       // S1 requests a vote in term 1, and S2 grants it.
-      try cluster.inject(cluster.request(of: 1, last: .origin), from: 1, to: 2)
+      try cluster.inject(cluster.voteRequest(term: 1, last: .origin), from: 1, to: 2)
       try cluster.restart(2)
 
-      let rivalStep = try cluster.inject(cluster.request(of: 1, last: .origin), from: 3, to: 2)
+      let rivalStep = try cluster.inject(cluster.voteRequest(term: 1, last: .origin), from: 3, to: 2)
       try cluster.expectVote(
         false, in: rivalStep, by: .oneVote,
         """
-        S2 voted for S1 and restarted. Expected it to refuse S3's request in the same term, but it \(rivalStep.verdict).
+        S2 voted for S1 and restarted. Expected it to refuse S3's request in the same term, but it \
+        \(rivalStep.voteOutcome).
         """
       )
 
-      let repeatedStep = try cluster.inject(cluster.request(of: 1, last: .origin), from: 1, to: 2)
+      let repeatedStep = try cluster.inject(cluster.voteRequest(term: 1, last: .origin), from: 1, to: 2)
       try cluster.expectVote(
         true, in: repeatedStep, by: .oneVote,
-        "S2 voted for S1 and restarted. Expected it to grant S1's repeated request, but it \(repeatedStep.verdict).")
+        """
+        S2 voted for S1 and restarted. Expected it to grant S1's repeated request, but it \(repeatedStep.voteOutcome).
+        """)
     }
   }
 
@@ -117,16 +120,17 @@ struct Restarts {
   func term() {
     lab.examine(servers: 3, absent: [1, 3], covering: .crash) { cluster in
       // S2 stores an entry from term 1, and then learns of term 5 from a reply.
-      try cluster.inject(cluster.append(entries([1]), after: .origin, of: 1), from: 1, to: 2)
-      try cluster.inject(cluster.reply(.refused, of: 5), from: 3, to: 2)
+      try cluster.inject(cluster.appendRequest(entries([1]), after: .origin, term: 1), from: 1, to: 2)
+      try cluster.inject(cluster.appendReply(.refused, term: 5), from: 3, to: 2)
       try cluster.restart(2)
       try require(
         cluster.term(2) == 5, .convention(.monotonicTerms),
         "Expected S2 to restart in term 5, as before its crash, but it is in term \(cluster.term(2)).")
 
-      let step = try cluster.inject(cluster.append(entries([4], after: 1), after: at(1, 1), of: 4), from: 1, to: 2)
+      let step = try cluster.inject(
+        cluster.appendRequest(entries([4], after: 1), after: at(1, 1), term: 4), from: 1, to: 2)
       try cluster.conventions.require(
-        step.answer?.outcome == .refused, .convention(.staleTerm),
+        step.appendEntriesReply?.outcome == .refused, .convention(.staleTerm),
         "S2 crashed in term 5 and restarted. Expected it to refuse AppendEntries from term 4, but it did not.")
     }
   }
@@ -136,7 +140,7 @@ struct Restarts {
     lab.examine(servers: 3, absent: [1, 3], covering: .crash) { cluster in
       // S2 stores four entries from term 1. The leader of term 2 then replaces the last two with one of its own.
       try cluster.send(entries([1, 1, 1, 1]), to: 2)
-      try cluster.inject(cluster.append(entries([2], after: 2), after: at(1, 2), of: 2), from: 3, to: 2)
+      try cluster.inject(cluster.appendRequest(entries([2], after: 2), after: at(1, 2), term: 2), from: 3, to: 2)
 
       for _ in 1...2 {
         try cluster.restart(2)
@@ -147,12 +151,12 @@ struct Restarts {
       }
 
       // The candidate's log is longer, but its last term is older.
-      let step = try cluster.inject(cluster.request(of: 3, last: at(1, 5)), from: 1, to: 2)
+      let step = try cluster.inject(cluster.voteRequest(term: 3, last: at(1, 5)), from: 1, to: 2)
       try cluster.expectVote(
         false, in: step,
         """
         S2 restarted with an entry from term 2. Expected it to refuse a candidate whose log ends in term 1, but it \
-        \(step.verdict).
+        \(step.voteOutcome).
         """)
     }
   }

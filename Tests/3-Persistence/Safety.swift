@@ -17,7 +17,7 @@ struct Safety {
   func laterLabs() {
     lab.inspect {
       // Each kind of event follows each kind, itself included, with and without a restart in between.
-      for firstEvent in noted(LaterLabEvent.allCases) {
+      for firstEvent in tracked(LaterLabEvent.allCases) {
         var run = try CrashingRun()
         for event in [.receiveCommands, .overwrite, .vote, .receiveConfigurations] as [LaterLabEvent] {
           try run.perform(event)
@@ -29,7 +29,7 @@ struct Safety {
 
         var restartedRun = run
         try restartedRun.restart()
-        for secondEvent in noted(LaterLabEvent.allCases) {
+        for secondEvent in tracked(LaterLabEvent.allCases) {
           var withoutRestart = run
           try withoutRestart.perform(secondEvent, crashing: .everywhere)
           var withRestart = restartedRun

@@ -50,16 +50,16 @@ struct Writes {
   func votes() {
     lab.examine(servers: 3, absent: [1, 3]) { cluster in
       // S1 requests a vote in term 1. The returned step holds the effects with which S2 handles the request.
-      let voteStep = try cluster.inject(cluster.request(of: 1, last: .origin), from: 1, to: 2)
+      let voteStep = try cluster.inject(cluster.voteRequest(term: 1, last: .origin), from: 1, to: 2)
       try expectDiskEffects(voteStep, "S2 grants a vote", mustSave: true)
 
-      let repeatedVoteStep = try cluster.inject(cluster.request(of: 1, last: .origin), from: 1, to: 2)
+      let repeatedVoteStep = try cluster.inject(cluster.voteRequest(term: 1, last: .origin), from: 1, to: 2)
       try expectDiskEffects(repeatedVoteStep, "S2 grants the same vote again", mustSave: false)
 
-      let refusalStep = try cluster.inject(cluster.request(of: 1, last: .origin), from: 3, to: 2)
+      let refusalStep = try cluster.inject(cluster.voteRequest(term: 1, last: .origin), from: 3, to: 2)
       try expectDiskEffects(refusalStep, "S2 refuses a vote", mustSave: false)
 
-      let higherTermStep = try cluster.inject(cluster.reply(.refused, of: 5), from: 3, to: 2)
+      let higherTermStep = try cluster.inject(cluster.appendReply(.refused, term: 5), from: 3, to: 2)
       try expectDiskEffects(higherTermStep, "S2 learns of a higher term", mustSave: true)
     }
   }
@@ -76,30 +76,30 @@ struct Writes {
   func entriesFirst() {
     lab.examine(servers: 3, absent: [1, 3]) { cluster in
       for (previous, term): (LogPosition, Term) in [(.origin, 1), (at(1, 1), 1), (at(1, 1), 2)] {
-        let request = cluster.append(entries([term], after: previous.index), after: previous, of: term)
+        let request = cluster.appendRequest(entries([term], after: previous.index), after: previous, term: term)
         try expectDiskEffects(
           try cluster.inject(request, from: 1, to: 2), "S2 receives an entry from term \(term)", mustSave: true)
       }
     }
 
     lab.examine(servers: 3, absent: [1, 3]) { cluster in
-      let twoEntries = cluster.append(entries([1, 1]), after: .origin, of: 1)
+      let twoEntries = cluster.appendRequest(entries([1, 1]), after: .origin, term: 1)
       try expectDiskEffects(
         try cluster.inject(twoEntries, from: 1, to: 2), "S2 receives two entries from a new term", mustSave: true)
       try expectDiskEffects(
         try cluster.inject(twoEntries, from: 1, to: 2), "S2 receives the same two entries again", mustSave: false)
 
-      let heartbeat = cluster.append([], after: at(1, 2), of: 1, committed: 2)
+      let heartbeat = cluster.appendRequest([], after: at(1, 2), term: 1, committed: 2)
       try expectDiskEffects(
         try cluster.inject(heartbeat, from: 1, to: 2), "S2 receives a heartbeat that commits its entries",
         mustSave: false)
 
-      let requestWithGap = cluster.append(entries([1], after: 8), after: at(1, 8), of: 1)
+      let requestWithGap = cluster.appendRequest(entries([1], after: 8), after: at(1, 8), term: 1)
       try expectDiskEffects(
         try cluster.inject(requestWithGap, from: 1, to: 2), "S2 receives an entry that would leave a gap",
         mustSave: false)
 
-      let requestFromNewLeader = cluster.append(entries([2], after: 2), after: at(1, 2), of: 2)
+      let requestFromNewLeader = cluster.appendRequest(entries([2], after: 2), after: at(1, 2), term: 2)
       try expectDiskEffects(
         try cluster.inject(requestFromNewLeader, from: 3, to: 2), "S2 receives an entry from a new leader",
         mustSave: true)
@@ -110,7 +110,7 @@ struct Writes {
     "A change takes one small write and one sync, before a leader sends or applies it", .graded("Figure 2"),
     arguments: [1, 3])
   func ownEntries(servers: Int) {
-    lab.examine(servers: servers, link: inOrder) { cluster in
+    lab.examine(servers: servers, link: .fifo) { cluster in
       if servers > 1 { try cluster.elect(1, with: [2]) } else { try cluster.awaitLeader() }
       cluster.dropAll()
       try cluster.accept([UInt8](repeating: 1, count: 10_000), by: 1)
@@ -131,7 +131,7 @@ struct Writes {
 
       guard servers > 1 else { return }
       // This event changes both the term and the log.
-      let request = cluster.append(Array(cluster.log(1).prefix(1)), after: .origin, of: 1)
+      let request = cluster.appendRequest(Array(cluster.log(1).prefix(1)), after: .origin, term: 1)
       try expectDiskEffects(
         try cluster.inject(request, from: 1, to: 3), "S3 receives an entry from a new term", mustSave: true,
         conventions: .all)

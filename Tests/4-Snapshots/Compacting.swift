@@ -40,8 +40,8 @@ struct Compacting {
   @Test(
     "Leaders and followers both request snapshots, so every log stays small", .graded("§7"), arguments: [1, 3])
   func policy(servers: Int) {
-    lab.excusingSoleVoter.examine(
-      servers: servers, seeds: 2, settings: frequentSnapshots, link: inOrder, covering: .snapshot, .compaction
+    lab.allowingSingleVoterStall.examine(
+      servers: servers, seeds: 2, settings: frequentSnapshots, link: .fifo, covering: .snapshot, .compaction
     ) {
       cluster in
       for number in 1...150 {
@@ -49,10 +49,10 @@ struct Compacting {
         try cluster.run(for: .milliseconds(1))
         for id in cluster.servers {
           try require(
-            cluster.size(id) <= 250, .convention(.compaction),
+            cluster.logSize(id) <= 250, .convention(.compaction),
             """
             With a snapshot interval of 150 bytes, expected at most 250 bytes in \(id)'s log, but found \
-            \(cluster.size(id)).
+            \(cluster.logSize(id)).
             """
           )
         }
@@ -188,7 +188,7 @@ struct Compacting {
 
   @Test("Entries stay in the log until a slow state machine has applied them", .graded("§7"), arguments: [1, 3])
   func waiting(servers: Int) {
-    lab.excusingSoleVoter.examine(
+    lab.allowingSingleVoterStall.examine(
       servers: servers, seeds: 3, settings: frequentSnapshots, covering: .compaction, .restart
     ) {
       cluster in
@@ -211,7 +211,7 @@ struct Compacting {
       }
 
       for id in cluster.servers { try cluster.restart(id) }
-      try cluster.recover()
+      try cluster.healAndExpectConvergence()
       try cluster.awaitApplied(try cluster.commit(command("last")))
     }
   }

@@ -37,7 +37,7 @@ struct Installing {
   func patience() {
     // The conventions of labs 1 and 2, including those for the election timer, must also hold with snapshots.
     scenarios.earlierConventions(
-      Property.ofElections + Property.ofReplication, settings: frequentSnapshots,
+      Property.electionRules + Property.replicationRules, settings: frequentSnapshots,
       work: { replay, cluster in try replay.sendSnapshot(in: &cluster) })
     scenarios.candidateReceivesSnapshot()
 
@@ -84,7 +84,7 @@ struct Installing {
             data: chunk.data.map { _ in byte }, isLast: chunk.isLast)
           _ = server.receive(.installSnapshot(alteredChunk), from: 1)
         }
-        _ = server.receive(cluster.append([], after: .origin, of: 2), from: 3)
+        _ = server.receive(cluster.appendRequest([], after: .origin, term: 2), from: 3)
         return server
       }
 

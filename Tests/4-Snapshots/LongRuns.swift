@@ -11,7 +11,7 @@ import Vocabulary
 struct LongRuns {
   @Test("The cluster commits commands and takes snapshots under random faults", .graded("§7"), arguments: 1...7)
   func faults(servers: Int) {
-    durableLab.excusingSoleVoter.examine(
+    durableLab.allowingSingleVoterStall.examine(
       servers: servers, seeds: 8, settings: frequentSnapshots, covering: .crash, .restart, .compaction
     ) {
       cluster in
@@ -36,7 +36,7 @@ struct LongRuns {
         if number % 4 == 0 { cluster.world { $0.crash(victim, afterEffects: number % 9) } }
       }
 
-      try cluster.recover()
+      try cluster.healAndExpectConvergence()
       // The faults may have blocked most commands, so commit enough to guarantee a snapshot.
       for number in 1...8 { try cluster.commit(command(1000 + number)) }
     }
@@ -63,7 +63,7 @@ struct LongRuns {
         try cluster.start(victim)
         try cluster.run(for: .milliseconds(Int64(round % 3) * 60))
       }
-      try cluster.recover()
+      try cluster.healAndExpectConvergence()
       try cluster.expectCompaction(by: cluster.servers)
     }
   }

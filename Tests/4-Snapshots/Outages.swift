@@ -14,7 +14,7 @@ struct Outages {
 
   /// Runs a scenario in which S1 leads, and S3 needs a snapshot but is down.
   private func examineOutage(servers: Int = 3, _ scenario: @escaping (inout Cluster) throws -> Void) {
-    lab.examine(servers: servers, settings: settings, link: inOrder, covering: .installedSnapshot) { cluster in
+    lab.examine(servers: servers, settings: settings, link: .fifo, covering: .installedSnapshot) { cluster in
       for id in cluster.servers { cluster.world { $0.setSnapshotSize(320, of: id) } }
       try cluster.startTerm(of: 1, with: cluster.servers.subtracting([1, 3]))
       try cluster.crash(3)
@@ -37,7 +37,7 @@ struct Outages {
       try cluster.crash(4)
       for _ in 1...3 { try cluster.commitAndCompact() }
       try cluster.start(4)
-      try cluster.beginTransfer(from: 1, to: 4)
+      try cluster.beginSnapshotTransfer(from: 1, to: 4)
       try cluster.commitAndCompact()
       try cluster.expectOneSnapshotAfterRestart()
     }
@@ -58,13 +58,13 @@ struct Outages {
     examineOutage { cluster in
       try cluster.commit(command("x"), by: [1, 2])
       try cluster.start(3)
-      try cluster.beginTransfer(from: 1, to: 3)
+      try cluster.beginSnapshotTransfer(from: 1, to: 3)
       let base = cluster.base(1)
       try cluster.compact(1)
       try require(
         cluster.base(1) == base, .convention(.compaction),
         "S1 has just sent S3 the first chunk. Expected its base to stay at \(base), but it is \(cluster.base(1)).")
-      try cluster.recover()
+      try cluster.healAndExpectConvergence()
     }
   }
 
@@ -117,7 +117,7 @@ struct Outages {
     let settings = Settings(
       election: ElectionSettings(timeout: .seconds(20) ... .seconds(40)),
       snapshots: SnapshotSettings(interval: nil, chunkSize: 1 << 14, maxLogSize: 0))
-    lab.examine(servers: 3, settings: settings, link: inOrder, covering: .installedSnapshot) { cluster in
+    lab.examine(servers: 3, settings: settings, link: .fifo, covering: .installedSnapshot) { cluster in
       cluster.world { $0.setSnapshotSize(6 << 14, of: 1) }
       try cluster.startTerm(of: 1, with: [2])
       try cluster.crash(3)
@@ -125,7 +125,7 @@ struct Outages {
       // The leader sends 20 heartbeats per second.
       cluster.world { $0.network[1, 3].bytesPerSecond = (1 << 14) * 20 / heartbeatsPerChunk }
       try cluster.start(3)
-      try cluster.beginTransfer(from: 1, to: 3)
+      try cluster.beginSnapshotTransfer(from: 1, to: 3)
       let firstBase = cluster.base(1)
 
       // The compaction delay expires during each chunk.
@@ -158,7 +158,7 @@ struct Outages {
           \(isPostponed ? "postpone compaction" : "compact its log"), but its base is \(cluster.base(1)).
           """)
       }
-      try cluster.recover()
+      try cluster.healAndExpectConvergence()
     }
   }
 }

@@ -38,7 +38,7 @@ struct Restarts {
 
   @Test("Every restart recovers the latest snapshot and the entries after it", .graded("§7"), arguments: [1, 3])
   func generations(servers: Int) {
-    durableLab.excusingSoleVoter.examine(
+    durableLab.allowingSingleVoterStall.examine(
       servers: servers, seeds: 3, settings: manualSnapshots, covering: .restart, .compaction
     ) { cluster in
       for round in 1...3 {
@@ -53,7 +53,7 @@ struct Restarts {
             "Expected \(id) to recover its snapshot after a restart, but it has none.")
         }
       }
-      try cluster.recover()
+      try cluster.healAndExpectConvergence()
     }
   }
 
@@ -63,9 +63,9 @@ struct Restarts {
       try cluster.start(2)
       try cluster.send(entries([1, 1]), committed: 2, to: 2)
       try cluster.endStickiness()
-      let firstVote = try cluster.inject(cluster.request(of: 5, last: at(1, 2)), from: 1, to: 2)
+      let firstVote = try cluster.inject(cluster.voteRequest(term: 5, last: at(1, 2)), from: 1, to: 2)
       try cluster.expectVote(
-        true, in: firstVote, "Expected S2 to vote for S1, the only candidate, but it \(firstVote.verdict).")
+        true, in: firstVote, "Expected S2 to vote for S1, the only candidate, but it \(firstVote.voteOutcome).")
 
       try cluster.compact(2)
       try cluster.restart(2)
@@ -82,10 +82,13 @@ struct Restarts {
         """,
         advice: "Check that the rewritten journal includes the term and the vote.")
 
-      let secondVote = try cluster.inject(cluster.request(of: 5, last: at(1, 2)), from: 3, to: 2)
+      let secondVote = try cluster.inject(cluster.voteRequest(term: 5, last: at(1, 2)), from: 3, to: 2)
       try cluster.expectVote(
         false, in: secondVote, by: .oneVote,
-        "S2 voted for S1 in term 5. Expected it to refuse S3's request in the same term, but it \(secondVote.verdict).")
+        """
+        S2 voted for S1 in term 5. Expected it to refuse S3's request in the same term, but it \
+        \(secondVote.voteOutcome).
+        """)
     }
   }
 
@@ -111,7 +114,7 @@ struct Restarts {
   @Test(
     "A crash after any effect on any server loses no state", .graded("Figure 2, §7"), arguments: [1, 3])
   func anywhere(servers: Int) {
-    durableLab.excusingSoleVoter.examine(
+    durableLab.allowingSingleVoterStall.examine(
       servers: servers, absent: ServerSet(first: servers), settings: manualSnapshots, covering: .crash, .restart,
       .compaction
     ) { cluster in
@@ -121,7 +124,7 @@ struct Restarts {
           try copy.start(victim)
           copy.world { $0.crash(victim, afterEffects: effects) }
           try runWorkload(on: &copy)
-          try copy.recover()
+          try copy.healAndExpectConvergence()
           cluster.simulation.world.coverage = copy.coverage
         }
       }
@@ -133,7 +136,7 @@ struct Restarts {
     "A crash at any point during compaction loses no state", .graded("Figure 2, §7"),
     arguments: [1, 2, 3, 4])
   func compaction(seed: Int) {
-    durableLab.examine(servers: 3, settings: manualSnapshots, link: inOrder, covering: .crash, .restart) { cluster in
+    durableLab.examine(servers: 3, settings: manualSnapshots, link: .fifo, covering: .crash, .restart) { cluster in
       for id in cluster.servers {
         var faults = MemoryDisk.Faults()
         faults.tearsWrites = seed % 2 == 0
@@ -160,7 +163,7 @@ struct Restarts {
         }
         try cluster.commit(command("after \(effects)"))
       }
-      try cluster.recover()
+      try cluster.healAndExpectConvergence()
     }
   }
 
@@ -191,7 +194,7 @@ struct Restarts {
         try copy.crash(2)
         try copy.start(2)
         try require(
-          copy.base(2) == at(1, 5) || step.installation != .installed(through: 5), .safety(.durability),
+          copy.base(2) == at(1, 5) || step.installSnapshotOutcome != .installed(through: 5), .safety(.durability),
           """
           S2 acknowledged a snapshot through 1.5 and crashed. Expected it to restart with base 1.5, but its base is \
           \(copy.base(2)).
@@ -203,7 +206,7 @@ struct Restarts {
 
   @Test("After compaction, the journal is appended to rather than rewritten", .graded("Figure 2, §7"))
   func cost() {
-    durableLab.examine(servers: 3, settings: manualSnapshots, link: inOrder, covering: .compaction) { cluster in
+    durableLab.examine(servers: 3, settings: manualSnapshots, link: .fifo, covering: .compaction) { cluster in
       for number in 1...5 { try cluster.commit(command(number)) }
       try cluster.compactAll()
       try cluster.run(for: .milliseconds(200))

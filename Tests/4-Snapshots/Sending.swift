@@ -15,11 +15,11 @@ struct Sending {
       cluster in
       let leader = try cluster.awaitLeader()
       let follower = ServerID(leader.number % cluster.servers.count + 1)
-      try cluster.leaveBehind(follower)
+      try cluster.isolateUntilCompacted(follower)
       let others = cluster.servers.subtracting([follower])
       for number in 6...8 { try cluster.commit(command(number), by: others) }
       cluster.reconnect()
-      try cluster.recover()
+      try cluster.healAndExpectConvergence()
     }
   }
 
@@ -29,7 +29,7 @@ struct Sending {
       try $0.proposeUnderFaults()
     }
 
-    lab.examine(servers: 3, seeds: 3, settings: manualSnapshots, link: inOrder, covering: .compaction) { cluster in
+    lab.examine(servers: 3, seeds: 3, settings: manualSnapshots, link: .fifo, covering: .compaction) { cluster in
       for number in 1...5 { try cluster.commit(command(number)) }
       try cluster.run(for: .milliseconds(200))
       try cluster.compactAll()
@@ -50,7 +50,7 @@ struct Sending {
   private func examineTransfer(
     settings: Settings = manualSnapshots, _ scenario: @escaping (inout Cluster) throws -> Void
   ) {
-    lab.examine(servers: 3, settings: settings, link: inOrder) { cluster in
+    lab.examine(servers: 3, settings: settings, link: .fifo) { cluster in
       try cluster.startTerm(of: 1, with: [2])
       for number in 1...4 { try cluster.accept(command(number), by: 1) }
       try cluster.commitLog(of: 1, with: [2])
@@ -58,7 +58,7 @@ struct Sending {
       try cluster.accept(command("next"), by: 1)
       try cluster.commitLog(of: 1, with: [2])
       cluster.drop(.appendEntries, of: [3])
-      try cluster.beginTransfer(from: 1, to: 3)
+      try cluster.beginSnapshotTransfer(from: 1, to: 3)
       try scenario(&cluster)
     }
   }
@@ -133,13 +133,13 @@ struct Sending {
 
   @Test("A leader that learns of a higher term sends no snapshot", .graded("§5.1, §7"))
   func deposed() {
-    lab.examine(servers: 3, settings: manualSnapshots, link: inOrder) { cluster in
+    lab.examine(servers: 3, settings: manualSnapshots, link: .fifo) { cluster in
       try cluster.startTerm(of: 1, with: [2])
       for number in 1...4 { try cluster.accept(command(number), by: 1) }
       try cluster.commitLog(of: 1, with: [2])
       try cluster.compact(1)
 
-      let step = try cluster.inject(cluster.reply(.refused, of: 9), from: 3, to: 1)
+      let step = try cluster.inject(cluster.appendReply(.refused, term: 9), from: 3, to: 1)
       try require(
         !step.sent.contains { $0.message.kind == .installSnapshot }, .convention(.roles),
         """
@@ -174,7 +174,7 @@ struct Sending {
         nextRequest != nil, .convention(.snapshotSending),
         "Expected S1 to send the next entry after S3 installed the snapshot, but it did not.")
 
-      try cluster.store(6, from: 1, at: 3)
+      try cluster.replicateEntry(6, from: 1, to: 3)
       try cluster.expect(3, base: at(1, 5), holding: [1], after: "S3 installed a snapshot and received the next entry")
     }
   }
@@ -197,7 +197,7 @@ struct Sending {
 
   @Test("Several followers receive snapshots concurrently while heartbeats continue", .graded("§7"), arguments: [5, 7])
   func several(servers: Int) {
-    lab.examine(servers: servers, seeds: 3, settings: manualSnapshots, link: inOrder, covering: .installedSnapshot) {
+    lab.examine(servers: servers, seeds: 3, settings: manualSnapshots, link: .fifo, covering: .installedSnapshot) {
       cluster in
       let leader = try cluster.awaitLeader()
       for id in cluster.servers { cluster.world { $0.setSnapshotSize(2000, of: id) } }
@@ -224,10 +224,10 @@ struct Sending {
   @Test("A lost chunk or reply does not stop a transfer", .graded("§5.1, §7"), arguments: [0, 1, 2])
   func lost(number: Int) {
     for kind in [Message.Kind.installSnapshot, .installSnapshotReply] {
-      lab.examine(servers: 3, settings: manualSnapshots, link: inOrder, covering: .installedSnapshot) { cluster in
+      lab.examine(servers: 3, settings: manualSnapshots, link: .fifo, covering: .installedSnapshot) { cluster in
         let leader = try cluster.awaitLeader()
         let follower = ServerID(leader.number % 3 + 1)
-        try cluster.leaveBehind(follower)
+        try cluster.isolateUntilCompacted(follower)
         cluster.reconnect()
 
         for delivered in 0...number {
@@ -237,8 +237,8 @@ struct Sending {
         }
 
         if number == 1, kind == .installSnapshot {
-          try cluster.branch { cluster in
-            try cluster.loseEvery(kind)
+          try cluster.runOnCopy { cluster in
+            try cluster.runWhileDropping(kind)
             try cluster.commit(command("later"), by: cluster.servers.subtracting([follower]))
             try cluster.awaitSameLogs(of: cluster.servers, within: .seconds(30))
           }
@@ -258,14 +258,14 @@ struct Sending {
       let leader = try cluster.awaitLeader()
       let follower = ServerID(leader.number % 3 + 1)
       for id in cluster.servers { cluster.world { $0.setSnapshotSize(400, of: id) } }
-      try cluster.leaveBehind(follower)
+      try cluster.isolateUntilCompacted(follower)
       cluster.reconnect()
       for round in 1...4 {
         _ = try cluster.run(until: { !$0.inFlight(.installSnapshotReply).isEmpty }, within: .seconds(2))
         try cluster.run(for: .milliseconds(Int64(3 * round)))
         try cluster.restart(follower)
       }
-      try cluster.recover()
+      try cluster.healAndExpectConvergence()
     }
   }
 
@@ -275,7 +275,7 @@ struct Sending {
       let leader = try cluster.awaitLeader()
       let follower = ServerID(leader.number % servers + 1)
       for id in cluster.servers { cluster.world { $0.setSnapshotSize(600, of: id) } }
-      try cluster.leaveBehind(follower)
+      try cluster.isolateUntilCompacted(follower)
       cluster.reconnect()
       for _ in 1...2 {
         _ = try cluster.run(until: { !$0.inFlight(.installSnapshotReply).isEmpty }, within: .seconds(2))
@@ -285,7 +285,7 @@ struct Sending {
         _ = try cluster.run(until: { $0.leader != leader }, within: .seconds(2))
         cluster.reconnect()
       }
-      try cluster.recover()
+      try cluster.healAndExpectConvergence()
     }
   }
 
@@ -320,19 +320,19 @@ struct Sending {
         cluster.world { $0.heal() }
         try cluster.commit(command("round \(round)"))
       }
-      try cluster.recover()
+      try cluster.healAndExpectConvergence()
     }
   }
 
   @Test("A 64 MiB snapshot is sent over a slow link without causing an election", .graded("§7"))
   func slowLink() {
     let settings = Settings(snapshots: SnapshotSettings(interval: nil, chunkSize: 1 << 18))
-    lab.examine(servers: 3, settings: settings, link: inOrder, covering: .installedSnapshot) { cluster in
+    lab.examine(servers: 3, settings: settings, link: .fifo, covering: .installedSnapshot) { cluster in
       let leader = try cluster.awaitLeader()
       let follower = ServerID(leader.number % 3 + 1)
       cluster.world { $0.setSnapshotSize(64 << 20, of: leader) }
       try cluster.crash(follower)
-      try cluster.leaveBehind(follower)
+      try cluster.isolateUntilCompacted(follower)
 
       // Each chunk takes longer than a heartbeat interval, and almost half an election timeout.
       cluster.world { $0.network[leader, follower].bytesPerSecond = 4 << 20 }

@@ -12,9 +12,9 @@ struct Changes {
   func growAndShrink() {
     lab.examine(servers: 5, voters: [1], seeds: 5, covering: .committedConfiguration) { cluster in
       for target: ServerSet in [[1, 2, 3], [1, 2, 3, 4, 5], [3, 4, 5], [4]] {
-        try cluster.make(.replace(with: target), of: target)
+        try cluster.commitChange(.replace(with: target), expectingVoters: target)
         try cluster.run(for: .milliseconds(500))
-        try cluster.expectCluster(target)
+        try cluster.expectWorkingCluster(voters: target)
       }
     }
   }
@@ -24,27 +24,27 @@ struct Changes {
     "Servers are added and removed one at a time, with or without joint consensus", .graded("§6, thesis §4.1"),
     arguments: [1, 2])
   func oneByOne(method: Int) {
-    let settings = method == 1 ? Settings() : oneAtATime
+    let settings = method == 1 ? Settings() : singleServerChanges
     addAndRemove(startingWith: [1, 2], seeds: 1, settings)
     addAndRemove(startingWith: [1], seeds: 3, settings)
   }
 
   /// Grows the cluster to five servers and then shrinks it to S4, one server at a time.
   private func addAndRemove(startingWith initial: ServerSet, seeds: Int, _ settings: Settings) {
-    lab.excusingSoleVoter.examine(
+    lab.allowingSingleVoterStall.examine(
       servers: 5, voters: initial, seeds: seeds, settings: settings, covering: .committedConfiguration
     ) { cluster in
       var target = initial
       for id in cluster.servers.subtracting(initial) {
         target.insert(id)
-        try cluster.make(.add(id), of: target)
+        try cluster.commitChange(.add(id), expectingVoters: target)
         try cluster.commit(command("with \(id)"), by: target)
       }
       for id: ServerID in [1, 3, 5, 2] {
         target.remove(id)
-        try cluster.make(.remove(id), of: target)
+        try cluster.commitChange(.remove(id), expectingVoters: target)
         try cluster.run(for: .milliseconds(300))
-        try cluster.expectCluster(target)
+        try cluster.expectWorkingCluster(voters: target)
       }
     }
   }
@@ -53,9 +53,9 @@ struct Changes {
   func replaceAll() {
     lab.examine(servers: 6, voters: [1, 2, 3], seeds: 5, covering: .committedConfiguration) { cluster in
       for number in 1...5 { try cluster.commit(command(number), by: [1, 2, 3]) }
-      try cluster.make(.replace(with: [4, 5, 6]), of: [4, 5, 6])
+      try cluster.commitChange(.replace(with: [4, 5, 6]), expectingVoters: [4, 5, 6])
       try cluster.run(for: .seconds(1))
-      try cluster.expectCluster([4, 5, 6])
+      try cluster.expectWorkingCluster(voters: [4, 5, 6])
       for id: ServerID in [1, 2, 3] { try cluster.crash(id) }
       try cluster.commit(command("alone"), by: [4, 5, 6])
     }
@@ -65,9 +65,9 @@ struct Changes {
   func even() {
     lab.examine(servers: 6, voters: [1, 2], seeds: 3, covering: .committedConfiguration) { cluster in
       for target: ServerSet in [[1, 2, 3, 4], [3, 4], [1, 2, 3, 4, 5, 6], [5, 6]] {
-        try cluster.make(.replace(with: target), of: target)
+        try cluster.commitChange(.replace(with: target), expectingVoters: target)
         try cluster.run(for: .milliseconds(300))
-        try cluster.expectCluster(target)
+        try cluster.expectWorkingCluster(voters: target)
       }
     }
   }
@@ -75,18 +75,18 @@ struct Changes {
   @Test("A crashed server can be replaced", .graded("§6"))
   func removeCrashed() {
     lab.examine(servers: 4, voters: [1, 2, 3], seeds: 5, covering: .committedConfiguration, .crash) { cluster in
-      let leader = try cluster.awaitReadiness()
+      let leader = try cluster.awaitReadyLeader()
       let victim = ServerID(leader.number % 3 + 1)
       try cluster.crash(victim)
 
       let target = ServerSet([1, 2, 3, 4]).subtracting([victim])
-      try cluster.make(.replace(with: target), of: target)
+      try cluster.commitChange(.replace(with: target), expectingVoters: target)
       try cluster.run(for: .milliseconds(300))
-      try cluster.expectCluster(target)
+      try cluster.expectWorkingCluster(voters: target)
 
       try cluster.start(victim)
       try cluster.run(for: .seconds(2))
-      try cluster.expectCluster(target)
+      try cluster.expectWorkingCluster(voters: target)
     }
   }
 
@@ -95,26 +95,26 @@ struct Changes {
     lab.examine(servers: 5, seeds: 3, covering: .committedConfiguration) { cluster in
       var target = cluster.servers
       while target.count > 1 {
-        let leader = try cluster.awaitReadiness()
+        let leader = try cluster.awaitReadyLeader()
         guard let victim = target.first(where: { $0 != leader }) else { return }
         target.remove(victim)
-        try cluster.make(.remove(victim), of: target)
+        try cluster.commitChange(.remove(victim), expectingVoters: target)
         try cluster.run(for: .milliseconds(100))
         try require(
           cluster.leader == leader, .convention(.stability),
           "Expected \(leader) to remain the leader after follower \(victim) was removed, but it did not.")
       }
-      try cluster.expectCluster(target)
+      try cluster.expectWorkingCluster(voters: target)
     }
   }
 
   @Test("A change commits C_old,new and then C_new before its outcome is announced", .graded("§6, Figure 11"))
   func steps() {
     lab.enforcing(.compaction, .succession).examine(
-      servers: 5, voters: [1, 2, 3], link: inOrder, covering: .committedConfiguration
+      servers: 5, voters: [1, 2, 3], link: .fifo, covering: .committedConfiguration
     ) { cluster in
-      let leader = try cluster.awaitReadiness()
-      try cluster.begin(.replace(with: [3, 4, 5]), at: leader)
+      let leader = try cluster.awaitReadyLeader()
+      try cluster.beginChange(.replace(with: [3, 4, 5]), at: leader)
       _ = try cluster.run(until: { $0.configuration(leader) == voters([3, 4, 5]) }, within: .seconds(5))
       let outcomes = cluster.simulation.world.outcomes
       try require(
@@ -145,10 +145,12 @@ struct Changes {
 
   @Test("The single-server method adds a server in one step", .graded("Thesis §4.1"))
   func singleStep() {
-    lab.examine(servers: 4, voters: [1, 2, 3], settings: oneAtATime, link: inOrder, covering: .committedConfiguration) {
+    lab.examine(
+      servers: 4, voters: [1, 2, 3], settings: singleServerChanges, link: .fifo, covering: .committedConfiguration
+    ) {
       cluster in
-      let leader = try cluster.awaitReadiness()
-      try cluster.begin(.add(4), at: leader)
+      let leader = try cluster.awaitReadyLeader()
+      try cluster.beginChange(.add(4), at: leader)
       _ = try cluster.run(until: { $0.committedConfiguration == voters([1, 2, 3, 4]) }, within: .seconds(5))
       let changeCount = cluster.committedChanges.count
       try require(
@@ -159,7 +161,7 @@ struct Changes {
         """)
 
       try cluster.run(for: .seconds(1))
-      let answer = try cluster.change(.replace(with: [1, 2]), at: try cluster.awaitReadiness())
+      let answer = try cluster.change(.replace(with: [1, 2]), at: try cluster.awaitReadyLeader())
       try require(
         answer == .refused(.moreThanOne), .convention(.succession),
         """

@@ -18,11 +18,11 @@ struct Interruptions {
       ([1, 2, 3], [3, 4, 5]), ([1, 2, 3], [1, 2, 3, 4, 5]), ([1, 2, 3, 4, 5], [4, 5]),
     ]
     let (oldVoters, newVoters) = changes[story - 1]
-    lab.examine(servers: 5, voters: oldVoters, link: inOrder, covering: .crash, .committedConfiguration) { cluster in
-      let leader = try cluster.awaitReadiness()
+    lab.examine(servers: 5, voters: oldVoters, link: .fifo, covering: .crash, .committedConfiguration) { cluster in
+      let leader = try cluster.awaitReadyLeader()
       for effects in 0..<60 {
         var copy = cluster
-        try copy.begin(.replace(with: newVoters), at: leader)
+        try copy.beginChange(.replace(with: newVoters), at: leader)
         copy.world { $0.crash(leader, afterEffects: effects) }
         try copy.run(for: .milliseconds(250))
         try copy.crash(leader)
@@ -39,9 +39,11 @@ struct Interruptions {
           \(newVoters) after it restarted, but they are \(configuration).
           """)
 
-        if configuration == voters(oldVoters) { try copy.make(.replace(with: newVoters), of: newVoters) }
+        if configuration == voters(oldVoters) {
+          try copy.commitChange(.replace(with: newVoters), expectingVoters: newVoters)
+        }
         try copy.run(for: .milliseconds(500))
-        try copy.expectCluster(newVoters)
+        try copy.expectWorkingCluster(voters: newVoters)
         cluster.simulation.world.coverage = copy.coverage
       }
     }
@@ -50,8 +52,8 @@ struct Interruptions {
   @Test("A change completes exactly once even if the leader changes after each step", .graded("§6"))
   func leaders() {
     lab.examine(servers: 5, voters: [1, 2, 3], seeds: 5, covering: .committedConfiguration) { cluster in
-      let leader = try cluster.awaitReadiness()
-      try cluster.begin(.replace(with: [3, 4, 5]), at: leader)
+      let leader = try cluster.awaitReadyLeader()
+      try cluster.beginChange(.replace(with: [3, 4, 5]), at: leader)
       for configuration in [joint([1, 2, 3], [3, 4, 5]), voters([3, 4, 5])] {
         _ = try cluster.run(
           until: { $0.committedConfiguration == configuration },
@@ -63,7 +65,7 @@ struct Interruptions {
       }
 
       try cluster.run(for: .seconds(2))
-      try cluster.expectCluster([3, 4, 5])
+      try cluster.expectWorkingCluster(voters: [3, 4, 5])
       let changeCount = cluster.committedChanges.count
       try require(
         changeCount == 2, .convention(.succession),
@@ -77,7 +79,7 @@ struct Interruptions {
 
   @Test("A leader refuses new changes until an inherited change is complete", .graded("§6"))
   func foundAndRequested() {
-    lab.examine(servers: 3, absent: [1], link: inOrder) { cluster in
+    lab.examine(servers: 3, absent: [1], link: .fifo) { cluster in
       func requestAddingS1(expecting expected: ChangeAnswer, _ context: String) throws {
         let answer = try cluster.change(.add(1), at: 2)
         try require(
@@ -112,10 +114,10 @@ struct Interruptions {
 
   @Test("The removed servers can be shut down as soon as C_old,new is committed", .graded("§6"))
   func leaving() {
-    lab.examine(servers: 5, voters: [1, 2, 3], link: inOrder, covering: .crash, .committedConfiguration) { cluster in
+    lab.examine(servers: 5, voters: [1, 2, 3], link: .fifo, covering: .crash, .committedConfiguration) { cluster in
       try cluster.startTerm(of: 3, with: [1])
       try cluster.run(for: .milliseconds(100))
-      try cluster.begin(.replace(with: [3, 4, 5]), at: 3)
+      try cluster.beginChange(.replace(with: [3, 4, 5]), at: 3)
       let jointConfiguration = joint([1, 2, 3], [3, 4, 5])
       _ = try cluster.run(until: { $0.committedConfiguration == jointConfiguration }, within: .seconds(2))
 
@@ -127,7 +129,7 @@ struct Interruptions {
         S1 and S2 crashed while they were being removed. Expected C_old,new to be committed before the crash and C_new \
         to be committed without them, but the committed configuration is \(cluster.committedConfiguration).
         """)
-      try cluster.expectCluster([3, 4, 5])
+      try cluster.expectWorkingCluster(voters: [3, 4, 5])
     }
   }
 

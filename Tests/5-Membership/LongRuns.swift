@@ -10,9 +10,9 @@ struct LongRuns {
   @Test("The cluster survives random changes, commands and snapshots under random faults", .graded("§6"))
   func changes() {
     // Seeds 32 and 48 expose rare safety bugs, so they run in addition to the 60 regular ones.
-    durableLab.excusingSoleVoter.alwaysRunning(seeds: 32, 48).examineMix(servers: 5, seeds: 60) { cluster in
+    durableLab.allowingSingleVoterStall.alwaysRunning(seeds: 32, 48).examineMix(servers: 5, seeds: 60) { cluster in
       try cluster.run(for: .seconds(5), mixing: [.propose, .compact, .change])
-      try cluster.settle()
+      try cluster.healAndAwaitStability()
       try cluster.expectCompaction(by: cluster.leaderConfiguration?.members ?? [])
       try cluster.recoverFromLostMajority()
     }
@@ -26,13 +26,13 @@ struct LongRuns {
     scenarios.lateConflictAfterCompaction()
 
     // Each leader is asked to change to a random set of voters, and is isolated at a random point in that change.
-    durableLab.excusingSoleVoter.examine(
+    durableLab.allowingSingleVoterStall.examine(
       servers: servers, voters: [1, 2, 3], seeds: 10, settings: compacting, covering: .committedConfiguration,
       .partition
     ) { cluster in
       for _ in 1...25 {
         if let leader = cluster.leader {
-          try cluster.change(.replace(with: cluster.someServers(0.5)), at: leader)
+          try cluster.change(.replace(with: cluster.randomServers(probability: 0.5)), at: leader)
           try cluster.propose(command("x"), to: leader)
           try cluster.run(for: .milliseconds(cluster.simulation.world.random.number(in: 0...120)))
           cluster.isolate(leader)
@@ -41,7 +41,7 @@ struct LongRuns {
         cluster.reconnect()
         try cluster.run(for: .milliseconds(cluster.simulation.world.random.number(in: 0...60)))
       }
-      try cluster.settle()
+      try cluster.healAndAwaitStability()
     }
   }
 }

@@ -13,7 +13,7 @@ struct NewServers {
     servers: Int = 4, absent: ServerSet = [], settings: Settings = Settings(),
     _ scenario: @escaping (inout Cluster) throws -> Void
   ) {
-    lab.examine(servers: servers, voters: [1, 2, 3], absent: absent, settings: settings, link: inOrder) { cluster in
+    lab.examine(servers: servers, voters: [1, 2, 3], absent: absent, settings: settings, link: .fifo) { cluster in
       try cluster.startTerm(of: 1, with: [2])
       try cluster.commitLog(of: 1, with: [2])
       try scenario(&cluster)
@@ -23,9 +23,9 @@ struct NewServers {
   @Test("New servers receive the log before they become voters", .graded("§6; thesis §4.2.1"))
   func begins() {
     examineWithLeader { cluster in
-      try cluster.begin(.add(4), at: 1)
+      try cluster.beginChange(.add(4), at: 1)
       try cluster.expect(
-        1, inForce: voters([1, 2, 3]), "S1 was asked to add S4, whose log is still empty",
+        1, hasConfiguration: voters([1, 2, 3]), "S1 was asked to add S4, whose log is still empty",
         else: .convention(.latestConfiguration),
         advice: "Append the next configuration only after the new servers have caught up.")
       try cluster.fire(.heartbeat, of: 1)
@@ -41,19 +41,19 @@ struct NewServers {
     .graded("§6, Figure 11"))
   func caughtUp() {
     examineWithLeader { cluster in
-      try cluster.begin(.add(4), at: 1)
+      try cluster.beginChange(.add(4), at: 1)
       try cluster.replicate(from: 1, to: [4], expecting: "S1 to append C_old,new") { $0.configuration(1).isJoint }
       try cluster.expect(
-        1, inForce: joint([1, 2, 3], [1, 2, 3, 4]), "S4 has every entry that S1 had when the change started")
+        1, hasConfiguration: joint([1, 2, 3], [1, 2, 3, 4]), "S4 has every entry that S1 had when the change started")
     }
 
     // S4 always lags 190 ms behind S1, so both catch-up rounds are too slow.
     examineWithLeader(settings: Settings(membership: MembershipSettings(rounds: 2))) { cluster in
-      try cluster.begin(.add(4), at: 1)
-      guard try cluster.catchesUp(at: 1) else { return }
+      try cluster.beginChange(.add(4), at: 1)
+      guard try cluster.reachedCatchUp(at: 1) else { return }
       for round in 1...2 {
         let goal = cluster.status(1)?.last.index ?? .zero
-        try cluster.store(goal, from: 1, at: 4)
+        try cluster.replicateEntry(goal, from: 1, to: 4)
         let replies = cluster.interceptAll(.appendEntriesReply, from: 4, to: 1)
         cluster.isolate(4)
         cluster.drop(.appendEntries, of: [4])
@@ -63,7 +63,7 @@ struct NewServers {
         cluster.reconnect()
         for reply in replies { try cluster.deliver(reply) }
         try cluster.expect(
-          1, inForce: voters([1, 2, 3]),
+          1, hasConfiguration: voters([1, 2, 3]),
           """
           Catch-up round \(round) took 190 ms, longer than the minimum election timeout of 150 ms, and S4 still lacks \
           an entry
@@ -76,10 +76,10 @@ struct NewServers {
 
   @Test("A new server must also catch up on uncommitted entries", .graded("Thesis §4.2.1"))
   func uncommitted() {
-    examineWithLeader(settings: oneEntry) { cluster in
+    examineWithLeader(settings: oneEntryInFlight) { cluster in
       for number in 1...3 { try cluster.accept(command(number), by: 1) }
-      try cluster.begin(.add(4), at: 1)
-      guard try cluster.catchesUp(at: 1) else { return }
+      try cluster.beginChange(.add(4), at: 1)
+      guard try cluster.reachedCatchUp(at: 1) else { return }
 
       try cluster.replicate(from: 1, to: [4], expecting: "S1 to append C_old,new") { $0.configuration(1).isJoint }
       try require(
@@ -89,7 +89,7 @@ struct NewServers {
         \(cluster.configuration(1)) while S4 had \(count(cluster.log(4).count, "entry", "entries")).
         """)
       try cluster.expect(
-        1, inForce: joint([1, 2, 3], [1, 2, 3, 4]), "S4 has every entry that S1 had when the change started")
+        1, hasConfiguration: joint([1, 2, 3], [1, 2, 3, 4]), "S4 has every entry that S1 had when the change started")
     }
   }
 
@@ -97,27 +97,27 @@ struct NewServers {
   @Test("A server that is down or does not exist is not added", .graded("Thesis §4.2.1"), arguments: [1, 2])
   func absent(method: Int) {
     lab.examine(
-      servers: 5, voters: [1, 2, 3], absent: [4], settings: method == 1 ? Settings() : oneAtATime
+      servers: 5, voters: [1, 2, 3], absent: [4], settings: method == 1 ? Settings() : singleServerChanges
     ) { cluster in
       // S4 is down, and S9 does not exist.
       for id: ServerID in [4, 9] {
-        let leader = try cluster.awaitReadiness()
-        try cluster.begin(.add(id), at: leader)
+        let leader = try cluster.awaitReadyLeader()
+        try cluster.beginChange(.add(id), at: leader)
         try cluster.run(for: .milliseconds(500))
         try cluster.commit(command("meanwhile"), by: [1, 2, 3], within: .milliseconds(300))
         try cluster.run(for: .seconds(2))
         try cluster.expectOutcome(.notCaughtUp([id]))
-        try cluster.expectCluster([1, 2, 3])
+        try cluster.expectWorkingCluster(voters: [1, 2, 3])
       }
 
       if method == 1 {
-        try cluster.begin(.replace(with: [1, 2, 3, 4, 5]), at: try cluster.awaitReadiness())
+        try cluster.beginChange(.replace(with: [1, 2, 3, 4, 5]), at: try cluster.awaitReadyLeader())
         try cluster.run(for: .seconds(3))
         try cluster.expectOutcome(.notCaughtUp([4]))
       }
 
       try cluster.start(4)
-      try cluster.make(.add(4), of: [1, 2, 3, 4])
+      try cluster.commitChange(.add(4), expectingVoters: [1, 2, 3, 4])
     }
   }
 
@@ -126,10 +126,10 @@ struct NewServers {
     "A change is aborted if a new server replies but makes no progress", .graded("Thesis §4.2.1"),
     arguments: [0, 1] as [Index])
   func stuck(held: Index) {
-    examineWithLeader(settings: oneEntry) { cluster in
+    examineWithLeader(settings: oneEntryInFlight) { cluster in
       for number in 1...3 { try cluster.accept(command(number), by: 1) }
-      try cluster.begin(.add(4), at: 1)
-      guard try cluster.catchesUp(at: 1) else { return }
+      try cluster.beginChange(.add(4), at: 1)
+      guard try cluster.reachedCatchUp(at: 1) else { return }
 
       for heartbeat in 1...60 where cluster.simulation.world.outcomes.isEmpty {
         try cluster.fire(.heartbeat, of: 1)
@@ -159,9 +159,9 @@ struct NewServers {
     .graded("Thesis §4.2.1"))
   func availability() {
     let settings = Settings(replication: ReplicationSettings(batch: ReplicationSettings.Batch(entries: 20), window: 1))
-    lab.examine(servers: 4, voters: [1, 2, 3], settings: settings, link: inOrder, covering: .committedConfiguration) {
+    lab.examine(servers: 4, voters: [1, 2, 3], settings: settings, link: .fifo, covering: .committedConfiguration) {
       cluster in
-      let leader = try cluster.awaitReadiness()
+      let leader = try cluster.awaitReadyLeader()
       for number in 1...2000 {
         try cluster.propose(command(number), to: leader)
         if number % 20 == 0 { try cluster.run(for: .milliseconds(50)) }
@@ -170,8 +170,8 @@ struct NewServers {
 
       let victim = ServerID(leader.number % 3 + 1)
       cluster.world { $0.network[leader, 4].latency = .milliseconds(20) ... .milliseconds(20) }
-      try cluster.begin(.add(4), at: leader)
-      guard try cluster.catchesUp(at: leader) else { return }
+      try cluster.beginChange(.add(4), at: leader)
+      guard try cluster.reachedCatchUp(at: leader) else { return }
 
       try cluster.crash(victim)
       let others = ServerSet([1, 2, 3]).subtracting([victim])
@@ -192,13 +192,13 @@ struct NewServers {
 
   @Test("A server that is catching up neither starts elections nor counts toward a quorum", .graded("Thesis §4.2.1"))
   func learners() {
-    lab.examine(servers: 5, voters: [1, 2, 3], seeds: 3, link: inOrder) { cluster in
-      let leader = try cluster.awaitReadiness()
+    lab.examine(servers: 5, voters: [1, 2, 3], seeds: 3, link: .fifo) { cluster in
+      let leader = try cluster.awaitReadyLeader()
       // S5's replies are dropped for a while, so S4 has to wait for it.
       cluster.world { $0.cut(from: [5], to: $0.servers) }
-      try cluster.begin(.replace(with: [1, 2, 3, 4, 5]), at: leader)
+      try cluster.beginChange(.replace(with: [1, 2, 3, 4, 5]), at: leader)
       try cluster.run(for: .milliseconds(300))
-      guard try cluster.catchesUp(at: leader) else { return }
+      guard try cluster.reachedCatchUp(at: leader) else { return }
 
       let others = ServerSet([1, 2, 3]).subtracting([leader])
       cluster.partition([leader, 4, 5], from: others)
@@ -218,14 +218,14 @@ struct NewServers {
       try cluster.expectNoLeader(among: [4, 5], for: .seconds(2))
       try cluster.start(leader)
       try cluster.run(for: .seconds(1))
-      try cluster.expectCluster([1, 2, 3])
+      try cluster.expectWorkingCluster(voters: [1, 2, 3])
     }
   }
 
   @Test("Replication restarts from scratch for a server that is removed and added again", .graded("Thesis §4.2.1"))
   func addedAgain() {
     let manualCompaction = Settings(snapshots: SnapshotSettings(interval: nil, chunkSize: 16))
-    lab.examine(servers: 3, settings: manualCompaction, link: inOrder, covering: .committedConfiguration) { cluster in
+    lab.examine(servers: 3, settings: manualCompaction, link: .fifo, covering: .committedConfiguration) { cluster in
       try cluster.startTerm(of: 1, with: [2])
       for number in 1...4 { try cluster.accept(command(number), by: 1) }
       try cluster.commitLog(of: 1, with: [2])
@@ -233,15 +233,15 @@ struct NewServers {
 
       // S3 lacks these entries, so S1 sends it a snapshot. Only the first chunk arrives.
       cluster.dropAll()
-      try cluster.beginTransfer(from: 1, to: 3)
+      try cluster.beginSnapshotTransfer(from: 1, to: 3)
       try cluster.deliver(.installSnapshot, from: 1, to: 3)
       try cluster.deliver(.installSnapshotReply, from: 3, to: 1)
       cluster.dropAll()
 
-      try cluster.begin(.remove(3), at: 1)
+      try cluster.beginChange(.remove(3), at: 1)
       try cluster.finishChange(to: [1, 2], at: 1, with: [2])
       try cluster.fire(.heartbeat, of: 1)
-      try cluster.begin(.add(3), at: 1)
+      try cluster.beginChange(.add(3), at: 1)
       cluster.dropAll()
       for _ in 1...5 {
         try cluster.fire(.heartbeat, of: 1)
@@ -268,9 +268,9 @@ struct NewServers {
       .installedSnapshot
     ) { cluster in
       for number in 1...30 { try cluster.commit(command(number), by: [1, 2, 3]) }
-      try cluster.make(.replace(with: [3, 4, 5]), of: [3, 4, 5])
+      try cluster.commitChange(.replace(with: [3, 4, 5]), expectingVoters: [3, 4, 5])
       try cluster.run(for: .seconds(1))
-      try cluster.expectCluster([3, 4, 5])
+      try cluster.expectWorkingCluster(voters: [3, 4, 5])
     }
   }
 
@@ -279,17 +279,17 @@ struct NewServers {
     let settings = Settings(
       snapshots: SnapshotSettings(interval: nil, chunkSize: 16), membership: MembershipSettings(timeoutHeartbeats: 5))
     lab.examine(
-      servers: 4, voters: [1, 2, 3], settings: settings, link: inOrder, covering: .installedSnapshot,
+      servers: 4, voters: [1, 2, 3], settings: settings, link: .fifo, covering: .installedSnapshot,
       .committedConfiguration
     ) { cluster in
-      let leader = try cluster.awaitReadiness()
+      let leader = try cluster.awaitReadyLeader()
       cluster.world { $0.setSnapshotSize(800, of: leader) }
       for number in 1...3 { try cluster.commit(command(number), by: [1, 2, 3]) }
       try cluster.compact(leader)
 
       // The 50 chunks take two seconds, while `timeoutHeartbeats` corresponds to a quarter of a second.
       cluster.world { $0.network[leader, 4].latency = .milliseconds(38) ... .milliseconds(38) }
-      try cluster.begin(.add(4), at: leader)
+      try cluster.beginChange(.add(4), at: leader)
       let isCommitted = try cluster.run(
         until: { $0.committedConfiguration == voters([1, 2, 3, 4]) }, within: .seconds(10))
       try require(
@@ -300,7 +300,7 @@ struct NewServers {
         "\(cluster.simulation.world.outcomes.last?.description ?? "none")".
         """,
         advice: "Check that the leader sends the snapshot and counts acknowledged bytes as catch-up progress.")
-      try cluster.expectCluster([1, 2, 3, 4])
+      try cluster.expectWorkingCluster(voters: [1, 2, 3, 4])
     }
   }
 
@@ -310,12 +310,12 @@ struct NewServers {
     let link = Link(latency: .milliseconds(5) ... .milliseconds(5))
     lab.examine(servers: 4, voters: [1, 2, 3], settings: manualCompaction, link: link, covering: .installedSnapshot) {
       cluster in
-      let leader = try cluster.awaitReadiness()
+      let leader = try cluster.awaitReadyLeader()
       cluster.world { $0.setSnapshotSize(16 * 64, of: leader) }
       for number in 1...700 {
         try cluster.propose(command(number), to: leader)
         if number % 30 == 0 { try cluster.compact(leader) }
-        if number == 40 { try cluster.begin(.add(4), at: leader) }
+        if number == 40 { try cluster.beginChange(.add(4), at: leader) }
         try cluster.run(for: .milliseconds(3))
         if cluster.committedConfiguration == voters([1, 2, 3, 4]) { return }
       }

@@ -13,14 +13,16 @@ struct RemovedLeaders {
     "A leader that removes itself remains the leader until its removal is committed", .graded("§6, thesis §4.2.2"),
     arguments: [2, 3, 4, 5])
   func itself(servers: Int) {
-    // Joint consensus is the default, and `oneAtATime` selects the single-server method.
-    for settings in [Settings(), oneAtATime] {
-      lab.excusingSoleVoter.examine(servers: servers, seeds: 3, settings: settings, covering: .committedConfiguration) {
+    // Joint consensus is the default, and `singleServerChanges` selects the single-server method.
+    for settings in [Settings(), singleServerChanges] {
+      lab.allowingSingleVoterStall.examine(
+        servers: servers, seeds: 3, settings: settings, covering: .committedConfiguration
+      ) {
         cluster in
-        let leader = try cluster.awaitReadiness()
+        let leader = try cluster.awaitReadyLeader()
         let target = cluster.servers.subtracting([leader])
 
-        try cluster.begin(.remove(leader), at: leader)
+        try cluster.beginChange(.remove(leader), at: leader)
         let isCommitted = try cluster.run(until: { $0.committedConfiguration == voters(target) }, within: .seconds(2))
         try require(
           isCommitted, .progress(.changesComplete),
@@ -30,7 +32,7 @@ struct RemovedLeaders {
           """)
 
         try cluster.run(for: .seconds(1))
-        try cluster.expectCluster(target)
+        try cluster.expectWorkingCluster(voters: target)
         try require(
           !cluster.leads(leader), .convention(.removedLeader),
           """
@@ -44,12 +46,12 @@ struct RemovedLeaders {
     "A removed leader announces the outcome and steps down without changing its term",
     .graded("§6, Figure 11"))
   func stepsDown() {
-    for settings in [Settings(), oneAtATime] {
-      lab.enforcing(.removedLeader).examine(servers: 3, settings: settings, link: inOrder) { cluster in
+    for settings in [Settings(), singleServerChanges] {
+      lab.enforcing(.removedLeader).examine(servers: 3, settings: settings, link: .fifo) { cluster in
         try cluster.startTerm(of: 1, with: [2])
         try cluster.commitLog(of: 1, with: [2, 3])
 
-        try cluster.begin(.remove(1), at: 1)
+        try cluster.beginChange(.remove(1), at: 1)
         try cluster.finishChange(to: [2, 3], at: 1, with: [2, 3])
         try require(
           cluster.role(1) == .follower(of: nil) && cluster.term(1) == 1, .convention(.removedLeader),
@@ -61,7 +63,7 @@ struct RemovedLeaders {
 
         try cluster.expectOutcome(.done(voters([2, 3])))
         try cluster.run(for: .seconds(1))
-        try cluster.expectCluster([2, 3])
+        try cluster.expectWorkingCluster(voters: [2, 3])
       }
     }
   }
@@ -74,9 +76,9 @@ struct RemovedLeaders {
     "A two-server cluster recovers if the leader crashes while removing itself", .graded("Thesis §4.2.2"),
     arguments: 0...12)
   func two(effects: Int) {
-    for settings in [Settings(), oneAtATime] {
-      lab.excusingSoleVoter.examine(servers: 2, settings: settings, link: inOrder, covering: .crash) { cluster in
-        let leader = try cluster.awaitReadiness()
+    for settings in [Settings(), singleServerChanges] {
+      lab.allowingSingleVoterStall.examine(servers: 2, settings: settings, link: .fifo, covering: .crash) { cluster in
+        let leader = try cluster.awaitReadyLeader()
         let follower = ServerID(3 - leader.number)
 
         cluster.world { $0.crash(leader, afterEffects: effects) }
@@ -90,9 +92,11 @@ struct RemovedLeaders {
         try cluster.awaitEndOfChange()
         try cluster.awaitLeader(of: cluster.committedConfiguration.voters)
 
-        if cluster.committedConfiguration == voters([1, 2]) { try cluster.make(.remove(leader), of: [follower]) }
+        if cluster.committedConfiguration == voters([1, 2]) {
+          try cluster.commitChange(.remove(leader), expectingVoters: [follower])
+        }
         try cluster.run(for: .milliseconds(500))
-        try cluster.expectCluster([follower])
+        try cluster.expectWorkingCluster(voters: [follower])
       }
     }
   }

@@ -13,12 +13,12 @@ struct RemovedServers {
     arguments: [3, 4, 5])
   func removed(servers: Int) {
     lab.examine(servers: servers, seeds: 3, covering: .committedConfiguration) { cluster in
-      let leader = try cluster.awaitReadiness()
+      let leader = try cluster.awaitReadyLeader()
       let victim = ServerID(leader.number % servers + 1)
       // The victim never learns of its removal.
       cluster.world { $0.cut(from: $0.servers, to: [victim]) }
       let target = cluster.servers.subtracting([victim])
-      try cluster.make(.remove(victim), of: target)
+      try cluster.commitChange(.remove(victim), expectingVoters: target)
       try cluster.run(for: .seconds(3))
       cluster.reconnect()
       try cluster.run(for: .seconds(3))
@@ -30,7 +30,7 @@ struct RemovedServers {
         \(victim) is unaware that it was removed. Expected \(leader) to remain the leader, with the other voters in \
         its term, but the state is: \(cluster.summary(of: cluster.running)).
         """)
-      try cluster.expectCluster(target)
+      try cluster.expectWorkingCluster(voters: target)
       _ = try cluster.reached(cluster.coverage[.ignoredCandidate] > 0, "\(victim) to request a vote")
     }
   }
@@ -54,11 +54,11 @@ struct RemovedServers {
   @Test("A removed server learns of its removal and starts no elections", .graded("§6"), arguments: [1, 2])
   func told(method: Int) {
     lab.examine(
-      servers: 4, seeds: 3, settings: method == 1 ? Settings() : oneAtATime, covering: .committedConfiguration
+      servers: 4, seeds: 3, settings: method == 1 ? Settings() : singleServerChanges, covering: .committedConfiguration
     ) { cluster in
-      let leader = try cluster.awaitReadiness()
+      let leader = try cluster.awaitReadyLeader()
       let victim = ServerID(leader.number % 4 + 1)
-      try cluster.make(.remove(victim), of: cluster.servers.subtracting([victim]))
+      try cluster.commitChange(.remove(victim), expectingVoters: cluster.servers.subtracting([victim]))
       try cluster.run(for: .milliseconds(500))
       try expectRemovalKnown(to: victim, in: cluster)
 
@@ -75,9 +75,9 @@ struct RemovedServers {
       // A second server also learns of its removal, even if only the leader's snapshot lists it as a member.
       try cluster.compactAll()
       let remaining = cluster.servers.subtracting([victim])
-      let followers = remaining.subtracting([try cluster.awaitReadiness()])
+      let followers = remaining.subtracting([try cluster.awaitReadyLeader()])
       guard let secondVictim = followers.min() else { return }
-      try cluster.make(.remove(secondVictim), of: remaining.subtracting([secondVictim]))
+      try cluster.commitChange(.remove(secondVictim), expectingVoters: remaining.subtracting([secondVictim]))
       try cluster.run(for: .milliseconds(500))
       try expectRemovalKnown(to: secondVictim, in: cluster)
     }
@@ -87,16 +87,17 @@ struct RemovedServers {
   @Test("A removed server learns of its removal even if the commit is slow", .graded("§6"), arguments: [1, 2])
   func toldLate(method: Int) {
     lab.examine(
-      servers: 5, settings: method == 1 ? Settings() : oneAtATime, link: inOrder, covering: .committedConfiguration
+      servers: 5, settings: method == 1 ? Settings() : singleServerChanges, link: .fifo,
+      covering: .committedConfiguration
     ) { cluster in
-      let leader = try cluster.awaitReadiness()
+      let leader = try cluster.awaitReadyLeader()
       try cluster.run(for: .milliseconds(100))
       // The second time, the delay begins only with C_new, and the removed server's own replies still arrive.
       for delaysOnlyNewConfiguration in [false, true] {
         let oldVoters = cluster.committedConfiguration.voters
         let victim = oldVoters.subtracting([leader]).min() ?? leader
         let remaining = oldVoters.subtracting([victim])
-        try cluster.begin(.remove(victim), at: leader)
+        try cluster.beginChange(.remove(victim), at: leader)
         if delaysOnlyNewConfiguration {
           _ = try cluster.run(until: { $0.configuration(leader) == voters(remaining) }, within: .seconds(1))
         }
@@ -117,9 +118,9 @@ struct RemovedServers {
   @Test("The leader eventually stops replicating to a removed server", .graded("§6"))
   func leak() {
     lab.examine(servers: 4, seeds: 2, covering: .committedConfiguration) { cluster in
-      let leader = try cluster.awaitReadiness()
+      let leader = try cluster.awaitReadyLeader()
       let victim = ServerID(leader.number % 4 + 1)
-      try cluster.make(.remove(victim), of: cluster.servers.subtracting([victim]))
+      try cluster.commitChange(.remove(victim), expectingVoters: cluster.servers.subtracting([victim]))
       try cluster.run(for: .seconds(3))
 
       let messagesBefore = cluster.simulation.world.traffic(from: leader, to: victim).messages
@@ -139,17 +140,18 @@ struct RemovedServers {
   @Test("The leader stops contacting a removed server once the entry that removed it is compacted", .graded("§6, §7"))
   func compacted() {
     let manualCompaction = Settings(snapshots: SnapshotSettings(interval: nil))
-    lab.examine(servers: 5, settings: manualCompaction, link: inOrder, covering: .committedConfiguration, .compaction) {
+    lab.examine(servers: 5, settings: manualCompaction, link: .fifo, covering: .committedConfiguration, .compaction) {
       cluster in
-      let leader = try cluster.awaitReadiness()
+      let leader = try cluster.awaitReadyLeader()
       let firstVictim = ServerID(leader.number % 5 + 1)
       let secondVictim = ServerID((leader.number + 1) % 5 + 1)
-      try cluster.make(.remove(firstVictim), of: cluster.servers.subtracting([firstVictim]))
+      try cluster.commitChange(.remove(firstVictim), expectingVoters: cluster.servers.subtracting([firstVictim]))
       try cluster.run(for: .seconds(2))
       try cluster.compactAll()
 
       let messagesBefore = cluster.simulation.world.traffic(from: leader, to: firstVictim).messages
-      try cluster.make(.remove(secondVictim), of: cluster.servers.subtracting([firstVictim, secondVictim]))
+      try cluster.commitChange(
+        .remove(secondVictim), expectingVoters: cluster.servers.subtracting([firstVictim, secondVictim]))
       try cluster.run(for: .milliseconds(300))
       let messagesAfter = cluster.simulation.world.traffic(from: leader, to: firstVictim).messages
       try require(

@@ -74,10 +74,10 @@ struct Requests {
         try cluster.run(for: .seconds(5), mixing: [.propose, .compact, .change])
       }
 
-    lab.examine(servers: 4, voters: [1, 2, 3], link: inOrder) { cluster in
+    lab.examine(servers: 4, voters: [1, 2, 3], link: .fifo) { cluster in
       try request(.add(4), at: 2, in: &cluster, expecting: .refused(.notLeader(nil)))
 
-      let leader = try cluster.awaitReadiness()
+      let leader = try cluster.awaitReadyLeader()
       let cases: [(MembershipChange, ChangeAnswer.Refusal)] = [
         (.add(2), .alreadyMember(2)), (.remove(4), .notMember(4)), (.replace(with: []), .noVoterLeft),
         (.replace(with: [1, 2, 3]), .unchanged),
@@ -101,12 +101,12 @@ struct Requests {
     .graded("Thesis §4.1, erratum of 2015"))
   func early() {
     // Without joint consensus, appending the configuration too early is unsafe, which the checkers detect.
-    lab.examine(servers: 3, settings: oneAtATime, link: inOrder) { cluster in
+    lab.examine(servers: 3, settings: singleServerChanges, link: .fifo) { cluster in
       try cluster.elect(1, with: [2])
       try cluster.change(.remove(3), at: 1)
     }
 
-    lab.examine(servers: 4, voters: [1, 2, 3], link: inOrder) { cluster in
+    lab.examine(servers: 4, voters: [1, 2, 3], link: .fifo) { cluster in
       try cluster.startTerm(of: 1, with: [2])
       try request(.add(4), at: 1, in: &cluster, expecting: .refused(.tooEarly))
       try cluster.commitLog(of: 1, with: [2])
@@ -116,12 +116,12 @@ struct Requests {
 
   @Test("A second change is refused until the first is complete", .graded("§6"))
   func overlapping() {
-    // Joint consensus is the default, and `oneAtATime` selects the single-server method.
-    for settings in [Settings(), oneAtATime] {
-      lab.examine(servers: 5, voters: [1, 2, 3], settings: settings, link: inOrder, covering: .committedConfiguration) {
+    // Joint consensus is the default, and `singleServerChanges` selects the single-server method.
+    for settings in [Settings(), singleServerChanges] {
+      lab.examine(servers: 5, voters: [1, 2, 3], settings: settings, link: .fifo, covering: .committedConfiguration) {
         cluster in
-        let leader = try cluster.awaitReadiness()
-        try cluster.begin(.add(4), at: leader)
+        let leader = try cluster.awaitReadyLeader()
+        try cluster.beginChange(.add(4), at: leader)
         for _ in 0..<200 where cluster.committedConfiguration != voters([1, 2, 3, 4]) {
           for change: MembershipChange in [.add(5), .remove(leader), .replace(with: [1, 2])] {
             try request(change, at: leader, in: &cluster, expecting: .refused(.anotherChange))
@@ -131,33 +131,33 @@ struct Requests {
         try cluster.run(for: .milliseconds(100))
         try request(.add(5), at: leader, in: &cluster, expecting: .accepted)
         try cluster.run(for: .seconds(1))
-        try cluster.expectCluster([1, 2, 3, 4, 5])
+        try cluster.expectWorkingCluster(voters: [1, 2, 3, 4, 5])
       }
     }
   }
 
   @Test("A leader deposed during a change announces that the outcome is undecided", .graded("§6"))
   func deposed() {
-    lab.examine(servers: 4, voters: [1, 2, 3], link: inOrder) { cluster in
-      let leader = try cluster.awaitReadiness()
+    lab.examine(servers: 4, voters: [1, 2, 3], link: .fifo) { cluster in
+      let leader = try cluster.awaitReadyLeader()
       let others = ServerSet([1, 2, 3]).subtracting([leader])
       cluster.isolate(leader)
-      try cluster.begin(.add(4), at: leader)
+      try cluster.beginChange(.add(4), at: leader)
       try cluster.run(for: .milliseconds(600))
       try cluster.awaitLeader(of: others)
       cluster.world { $0.reconnect(from: $0.servers, to: $0.servers) }
       try cluster.run(for: .seconds(1))
       try cluster.expectOutcome(.undecided)
-      try cluster.expectCluster([1, 2, 3])
+      try cluster.expectWorkingCluster(voters: [1, 2, 3])
     }
   }
 
   @Test("A reelected leader does not resume catching up a server from an earlier term", .graded("§6"))
   func again() {
-    lab.examine(servers: 4, voters: [1, 2, 3], absent: [4], link: inOrder) { cluster in
-      let leader = try cluster.awaitReadiness()
-      try cluster.begin(.add(4), at: leader)
-      guard try cluster.catchesUp(at: leader) else { return }
+    lab.examine(servers: 4, voters: [1, 2, 3], absent: [4], link: .fifo) { cluster in
+      let leader = try cluster.awaitReadyLeader()
+      try cluster.beginChange(.add(4), at: leader)
+      guard try cluster.reachedCatchUp(at: leader) else { return }
 
       let others = ServerSet([1, 2, 3]).subtracting([leader])
       cluster.isolate(leader)
@@ -169,7 +169,7 @@ struct Requests {
         if let other = cluster.leader { cluster.world { $0.pause(other, for: .milliseconds(400)) } }
         try cluster.run(for: .milliseconds(600))
       }
-      let isReelected = try cluster.awaitReadiness() == leader
+      let isReelected = try cluster.awaitReadyLeader() == leader
       guard try cluster.reached(isReelected, "\(leader) to be elected again") else { return }
 
       let outcomes = cluster.simulation.world.outcomes

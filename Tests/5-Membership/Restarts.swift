@@ -42,24 +42,24 @@ struct Restarts {
       try cluster.run(for: .milliseconds(500))
       try restartAll(&cluster, "Before any change")
 
-      try cluster.make(.add(4), of: [1, 2, 3, 4])
+      try cluster.commitChange(.add(4), expectingVoters: [1, 2, 3, 4])
       try cluster.run(for: .milliseconds(300))
       try restartAll(&cluster, "With a configuration in the log")
 
-      try cluster.awaitReadiness()
+      try cluster.awaitReadyLeader()
       try cluster.run(for: .milliseconds(500))
       try cluster.compactAll()
       try restartAll(&cluster, "With a configuration only in the snapshot")
 
-      try cluster.make(.remove(1), of: [2, 3, 4])
+      try cluster.commitChange(.remove(1), expectingVoters: [2, 3, 4])
       try cluster.run(for: .milliseconds(300))
       try restartAll(&cluster, "With a configuration in the snapshot and another in the log")
 
-      try cluster.awaitReadiness()
+      try cluster.awaitReadyLeader()
       try cluster.run(for: .milliseconds(500))
       try cluster.compactAll()
       try restartAll(&cluster, "After a second snapshot")
-      try cluster.expectCluster([2, 3, 4])
+      try cluster.expectWorkingCluster(voters: [2, 3, 4])
     }
   }
 
@@ -72,32 +72,33 @@ struct Restarts {
   @Test("A change completes or is rolled back after all servers crash", .graded("§6"), arguments: [1, 2])
   func middle(method: Int) {
     durableLab.examine(
-      servers: 5, voters: [1, 2, 3], seeds: 12, settings: method == 1 ? Settings() : oneAtATime, covering: .restart
+      servers: 5, voters: [1, 2, 3], seeds: 12, settings: method == 1 ? Settings() : singleServerChanges,
+      covering: .restart
     ) { cluster in
-      let leader = try cluster.awaitReadiness()
+      let leader = try cluster.awaitReadyLeader()
       let change: MembershipChange = method == 1 ? .replace(with: [3, 4, 5]) : .add(4)
       let target: ServerSet = method == 1 ? [3, 4, 5] : [1, 2, 3, 4]
 
-      try cluster.begin(change, at: leader)
+      try cluster.beginChange(change, at: leader)
       try cluster.run(for: .milliseconds(cluster.simulation.world.random.number(in: 0...70)))
       for id in cluster.servers { try cluster.crash(id) }
       try cluster.startAll()
       try cluster.run(for: .seconds(2))
 
-      if cluster.committedConfiguration != voters(target) { try cluster.make(change, of: target) }
+      if cluster.committedConfiguration != voters(target) { try cluster.commitChange(change, expectingVoters: target) }
       try cluster.run(for: .seconds(1))
-      try cluster.expectCluster(target)
+      try cluster.expectWorkingCluster(voters: target)
     }
     if method == 1 { examineRestartFromJointSnapshot() }
   }
 
   /// The followers restart with C_old,new only in their snapshots, and must complete the crashed leader's removal.
   private func examineRestartFromJointSnapshot() {
-    durableLab.examine(servers: 4, link: inOrder, covering: .compaction) { cluster in
-      let leader = try cluster.awaitReadiness()
+    durableLab.examine(servers: 4, link: .fifo, covering: .compaction) { cluster in
+      let leader = try cluster.awaitReadyLeader()
       let followers = cluster.servers.subtracting([leader])
       try cluster.run(for: .milliseconds(100))
-      try cluster.begin(.remove(leader), at: leader)
+      try cluster.beginChange(.remove(leader), at: leader)
       _ = try cluster.run(until: { $0.committedConfiguration.isJoint }, within: .seconds(1))
 
       // The followers learn that C_old,new is committed, and compact it into snapshots. They never receive C_new.
@@ -108,7 +109,7 @@ struct Restarts {
       for id in followers { try cluster.restart(id) }
 
       try cluster.run(for: .seconds(3))
-      try cluster.expectCluster(followers)
+      try cluster.expectWorkingCluster(voters: followers)
     }
   }
 
@@ -122,7 +123,7 @@ struct Restarts {
     durableLab.examine(servers: 5, seeds: 5, covering: .crash) { cluster in
       for number in 1...5 { try cluster.commit(command(number)) }
       try cluster.run(for: .milliseconds(200))
-      let leader = try cluster.awaitReadiness()
+      let leader = try cluster.awaitReadyLeader()
       let survivors = ServerSet(cluster.servers.subtracting([leader]).prefix(2))
       guard let survivor = survivors.min() else { return }
 
@@ -147,11 +148,11 @@ struct Restarts {
         try cluster.resetPeers(to: survivors, at: survivor)
       }
       try cluster.run(for: .seconds(2))
-      try cluster.expectCluster(survivors)
+      try cluster.expectWorkingCluster(voters: survivors)
 
       for id in survivors { try cluster.restart(id) }
       try cluster.run(for: .seconds(1))
-      try cluster.expectCluster(survivors)
+      try cluster.expectWorkingCluster(voters: survivors)
     }
   }
 
@@ -160,12 +161,12 @@ struct Restarts {
     durableLab.examine(servers: 3, seeds: 3, covering: .crash) { cluster in
       for number in 1...3 { try cluster.commit(command(number)) }
       try cluster.run(for: .milliseconds(200))
-      let leader = try cluster.awaitReadiness()
+      let leader = try cluster.awaitReadyLeader()
       for id in cluster.servers.subtracting([leader]) { try cluster.crash(id) }
       try cluster.run(for: .seconds(1))
       try cluster.resetPeers(to: [leader], at: leader)
       try cluster.run(for: .milliseconds(100))
-      try cluster.expectCluster([leader])
+      try cluster.expectWorkingCluster(voters: [leader])
     }
   }
 

@@ -14,9 +14,9 @@ struct Stickiness {
     "A server with no configuration and an empty log ignores RequestVote", .graded("Thesis §3.8"))
   func blank() {
     lab.enforcing(.stickiness).examine(
-      servers: 3, voters: [1, 3], absent: [1, 3], link: inOrder, covering: .ignoredCandidate
+      servers: 3, voters: [1, 3], absent: [1, 3], link: .fifo, covering: .ignoredCandidate
     ) { cluster in
-      let step = try cluster.inject(cluster.request(of: 4, last: at(3, 9)), from: 3, to: 2)
+      let step = try cluster.inject(cluster.voteRequest(term: 4, last: at(3, 9)), from: 3, to: 2)
       try require(
         step.effects.isEmpty && cluster.term(2) == 0, .convention(.stickiness),
         """
@@ -25,7 +25,7 @@ struct Stickiness {
         """,
         advice: "A server with no configuration and an empty log may have lost its disk, so it must not vote.")
 
-      let heartbeatStep = try cluster.inject(cluster.append([], after: .origin, of: 4), from: 3, to: 2)
+      let heartbeatStep = try cluster.inject(cluster.appendRequest([], after: .origin, term: 4), from: 3, to: 2)
       try require(
         !heartbeatStep.sent.isEmpty && cluster.term(2) == 4, .progress(.roles),
         """
@@ -36,14 +36,14 @@ struct Stickiness {
 
       // S2 has a term and a leader, but its log is still empty. The checkers verify that it still ignores candidates.
       try cluster.run(for: .milliseconds(200))
-      try cluster.inject(cluster.request(of: 5, last: at(3, 9)), from: 1, to: 2)
+      try cluster.inject(cluster.voteRequest(term: 5, last: at(3, 9)), from: 1, to: 2)
     }
   }
 
   @Test("A voter that has not heard from a leader grants its vote", .graded("§5.2"))
   func votes() {
-    lab.examine(servers: 3, absent: [1, 3], link: inOrder) { cluster in
-      let step = try cluster.inject(cluster.request(of: 4, last: at(3, 9)), from: 3, to: 2)
+    lab.examine(servers: 3, absent: [1, 3], link: .fifo) { cluster in
+      let step = try cluster.inject(cluster.voteRequest(term: 4, last: at(3, 9)), from: 3, to: 2)
       try cluster.expectVote(
         true, in: step,
         "Expected S2, which has not heard from a leader, to grant its vote to S3, but it did not.",
@@ -55,22 +55,25 @@ struct Stickiness {
     "A server ignores RequestVote for the minimum election timeout after hearing from its leader", .graded("§6"),
     arguments: ["AppendEntries", "InstallSnapshot"])
   func sticky(message: String) {
-    lab.enforcing(.stickiness).examine(servers: 3, absent: [1, 3], link: inOrder, covering: .ignoredCandidate) {
+    lab.enforcing(.stickiness).examine(servers: 3, absent: [1, 3], link: .fifo, covering: .ignoredCandidate) {
       cluster in
       let metadata = SnapshotMetadata(last: at(1, 9), configuration: voters([1, 2, 3]))
       let chunk = InstallSnapshot(term: 1, snapshot: metadata, offset: 8, data: [], isLast: false)
       let isSnapshot = message == "InstallSnapshot"
       try cluster.inject(
-        isSnapshot ? .installSnapshot(chunk) : cluster.append(entries([1]), after: .origin, of: 1), from: 1, to: 2)
+        isSnapshot ? .installSnapshot(chunk) : cluster.appendRequest(entries([1]), after: .origin, term: 1), from: 1,
+        to: 2)
 
       let initialStatus = cluster.status(2)
-      for term: Term in [1, 2, 9] { try cluster.inject(cluster.request(of: term, last: at(9, 9)), from: 3, to: 2) }
+      for term: Term in [1, 2, 9] {
+        try cluster.inject(cluster.voteRequest(term: term, last: at(9, 9)), from: 3, to: 2)
+      }
       try require(
         cluster.status(2) == initialStatus, .convention(.stickiness),
         "Expected S2 to ignore RequestVote right after receiving \(message) from its leader, but its state changed.")
 
       try cluster.run(for: .milliseconds(149))
-      try cluster.inject(cluster.request(of: 9, last: at(9, 9)), from: 3, to: 2)
+      try cluster.inject(cluster.voteRequest(term: 9, last: at(9, 9)), from: 3, to: 2)
       try require(
         cluster.term(2) == 1, .convention(.stickiness),
         """
@@ -80,7 +83,7 @@ struct Stickiness {
 
       try cluster.run(for: .milliseconds(1))
       let term = max(cluster.term(2).next, 9)
-      let step = try cluster.inject(cluster.request(of: term, last: at(9, 9)), from: 3, to: 2)
+      let step = try cluster.inject(cluster.voteRequest(term: term, last: at(9, 9)), from: 3, to: 2)
       try require(
         step.vote?.granted == true, .convention(.stickiness),
         """
@@ -92,10 +95,10 @@ struct Stickiness {
 
   @Test("A message from a deposed leader does not make a server sticky", .graded("§6: a current leader"))
   func formerLeader() {
-    lab.examine(servers: 3, absent: [1, 3], link: inOrder) { cluster in
-      try cluster.inject(cluster.request(of: 4, last: at(3, 9)), from: 3, to: 2)
-      try cluster.inject(cluster.append(entries([1]), after: .origin, of: 1), from: 1, to: 2)
-      let step = try cluster.inject(cluster.request(of: 5, last: at(3, 9)), from: 3, to: 2)
+    lab.examine(servers: 3, absent: [1, 3], link: .fifo) { cluster in
+      try cluster.inject(cluster.voteRequest(term: 4, last: at(3, 9)), from: 3, to: 2)
+      try cluster.inject(cluster.appendRequest(entries([1]), after: .origin, term: 1), from: 1, to: 2)
+      let step = try cluster.inject(cluster.voteRequest(term: 5, last: at(3, 9)), from: 3, to: 2)
       try require(
         step.vote?.granted == true, .convention(.stickiness),
         """
@@ -109,7 +112,7 @@ struct Stickiness {
   func leader() {
     // Stickiness and the conventions of earlier labs must also hold with snapshots and membership changes.
     scenarios.earlierConventions(
-      [.stickiness, .followerProgress, .requestNumbers] + Property.ofElections + Property.ofReplication,
+      [.stickiness, .followerProgress, .requestNumbers] + Property.electionRules + Property.replicationRules,
       settings: compacting
     ) { replay, cluster in
       try replay.sendSnapshot(in: &cluster)
@@ -117,9 +120,9 @@ struct Stickiness {
     }
     scenarios.candidateReceivesSnapshot()
 
-    lab.examine(servers: 3, absent: [3], link: inOrder, covering: .ignoredCandidate) { cluster in
+    lab.examine(servers: 3, absent: [3], link: .fifo, covering: .ignoredCandidate) { cluster in
       try cluster.startTerm(of: 1, with: [2])
-      try cluster.inject(cluster.request(of: 7, last: at(6, 6)), from: 3, to: 1)
+      try cluster.inject(cluster.voteRequest(term: 7, last: at(6, 6)), from: 3, to: 1)
       try require(
         cluster.leads(1) && cluster.term(1) == 1, .convention(.stickiness),
         """
@@ -127,7 +130,7 @@ struct Stickiness {
         \(cluster.summary(of: [1])).
         """)
 
-      try cluster.inject(cluster.append([], after: .origin, of: 7), from: 3, to: 1)
+      try cluster.inject(cluster.appendRequest([], after: .origin, term: 7), from: 3, to: 1)
       try require(
         cluster.term(1) == 7, .progress(.termRule),
         """

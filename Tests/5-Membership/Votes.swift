@@ -21,9 +21,9 @@ struct Votes {
     "A server with an older configuration votes for a candidate with a newer one",
     .graded("§6, thesis §4.2.2"))
   func different() {
-    lab.examine(servers: 3, voters: [1], link: inOrder, covering: .committedConfiguration) { cluster in
-      try cluster.awaitReadiness()
-      try cluster.begin(.add(2), at: 1)
+    lab.examine(servers: 3, voters: [1], link: .fifo, covering: .committedConfiguration) { cluster in
+      try cluster.awaitReadyLeader()
+      try cluster.beginChange(.add(2), at: 1)
       // Only S1 has the configuration that includes S2, and it needs S2's vote.
       _ = try cluster.run(until: { $0.configuration(1).voters.contains(2) }, within: .seconds(1))
       cluster.dropAll()
@@ -36,7 +36,7 @@ struct Votes {
 
       try cluster.restart(1)
       try cluster.run(for: .seconds(1))
-      try cluster.expectCluster([1, 2])
+      try cluster.expectWorkingCluster(voters: [1, 2])
     }
   }
 
@@ -111,8 +111,8 @@ struct Votes {
       try cluster.run(for: .milliseconds(400))
       for delay in 0..<30 {
         var copy = cluster
-        let leader = try copy.awaitReadiness()
-        try copy.begin(.replace(with: [3, 4, 5]), at: leader)
+        let leader = try copy.awaitReadyLeader()
+        try copy.beginChange(.replace(with: [3, 4, 5]), at: leader)
         try copy.run(for: .milliseconds(Int64(delay) * 2))
 
         let side = sides[story - 1]
@@ -125,10 +125,10 @@ struct Votes {
         copy.reconnect()
         try copy.run(for: .seconds(1))
         if copy.committedConfiguration != voters([3, 4, 5]) {
-          try copy.make(.replace(with: [3, 4, 5]), of: [3, 4, 5])
+          try copy.commitChange(.replace(with: [3, 4, 5]), expectingVoters: [3, 4, 5])
         }
         try copy.run(for: .milliseconds(500))
-        try copy.expectCluster([3, 4, 5])
+        try copy.expectWorkingCluster(voters: [3, 4, 5])
         cluster.simulation.world.coverage = copy.coverage
       }
     }

@@ -31,7 +31,7 @@ struct WipedServers {
     "A wiped server neither votes nor starts elections while its log is empty",
     .graded("RethinkDB #5289"))
   func wiped() {
-    examineDiskLoss(servers: 4, voters: [1, 2, 3], link: inOrder) { cluster in
+    examineDiskLoss(servers: 4, voters: [1, 2, 3], link: .fifo) { cluster in
       try cluster.startTerm(of: 1, with: [2])
       try cluster.replicate(from: 1, to: [2])
       try cluster.replicate(from: 1, to: [3])
@@ -54,7 +54,7 @@ struct WipedServers {
       try cluster.expectNoLeader(among: [2, 3], for: .seconds(2))
       try cluster.start(1)
       try cluster.run(for: .seconds(1))
-      try cluster.expectCluster([1, 2, 3])
+      try cluster.expectWorkingCluster(voters: [1, 2, 3])
     }
   }
 
@@ -63,17 +63,17 @@ struct WipedServers {
     examineDiskLoss(servers: 3, seeds: 3) { cluster in
       for number in 1...3 { try cluster.commit(command(number)) }
       try cluster.wipe(3)
-      try cluster.make(.remove(3), of: [1, 2])
+      try cluster.commitChange(.remove(3), expectingVoters: [1, 2])
       try cluster.startBlank(3)
       try cluster.run(for: .milliseconds(300))
-      let leader = try cluster.awaitReadiness()
-      try cluster.begin(.add(3), at: leader)
+      let leader = try cluster.awaitReadyLeader()
+      try cluster.beginChange(.add(3), at: leader)
       try cluster.run(for: .milliseconds(300))
       try expectMatchIndexWithinLog(
         of: 3, at: leader, in: cluster, "S3 lost its disk, was removed, and was added again")
-      try cluster.make(.add(3), of: [1, 2, 3])
+      try cluster.commitChange(.add(3), expectingVoters: [1, 2, 3])
       try cluster.run(for: .milliseconds(300))
-      try cluster.expectCluster([1, 2, 3])
+      try cluster.expectWorkingCluster(voters: [1, 2, 3])
       try cluster.awaitSameLogs(of: [1, 2, 3])
     }
   }
@@ -99,19 +99,19 @@ struct WipedServers {
     "The leader ignores a reply that a server sent before losing its disk", .graded("raft-rs #571"),
     arguments: [true, false])
   func lateReply(isSingle: Bool) {
-    examineDiskLoss(servers: 3, settings: isSingle ? oneAtATime : Settings(), link: inOrder) { cluster in
+    examineDiskLoss(servers: 3, settings: isSingle ? singleServerChanges : Settings(), link: .fifo) { cluster in
       try cluster.startTerm(of: 1, with: [2])
       for number in 1...3 { try cluster.accept(command(number), by: 1) }
-      try cluster.store(4, from: 1, at: 3)
+      try cluster.replicateEntry(4, from: 1, to: 3)
       let replies = cluster.interceptAll(.appendEntriesReply, from: 3, to: 1)
       try cluster.commitLog(of: 1, with: [2])
 
-      try cluster.begin(.remove(3), at: 1)
+      try cluster.beginChange(.remove(3), at: 1)
       try cluster.finishChange(to: [1, 2], at: 1, with: [2])
       cluster.dropAll()
       try cluster.wipe(3)
       try cluster.startBlank(3)
-      try cluster.begin(.add(3), at: 1)
+      try cluster.beginChange(.add(3), at: 1)
       let configuration = cluster.configuration(1)
 
       for reply in replies { try cluster.deliver(reply) }
@@ -124,7 +124,7 @@ struct WipedServers {
 
       cluster.dropAll()
       try cluster.run(for: .seconds(1))
-      try cluster.expectCluster([1, 2, 3])
+      try cluster.expectWorkingCluster(voters: [1, 2, 3])
       try cluster.run(for: .milliseconds(300))
       try cluster.awaitSameLogs(of: [1, 2, 3])
     }
@@ -136,7 +136,7 @@ struct WipedServers {
   func delays() {
     examineDiskLoss(servers: 3, seeds: 40) { cluster in
       for number in 1...3 { try cluster.commit(command(number)) }
-      let leader = try cluster.awaitReadiness()
+      let leader = try cluster.awaitReadyLeader()
       let victim = ServerID(leader.number % 3 + 1)
       let others = cluster.servers.subtracting([victim])
       cluster.world { world in world.network.changeAll { $0.delay = 0.3 } }
@@ -145,7 +145,7 @@ struct WipedServers {
         try cluster.run(for: .milliseconds(30))
       }
 
-      try cluster.make(.remove(victim), of: others)
+      try cluster.commitChange(.remove(victim), expectingVoters: others)
       try cluster.wipe(victim)
       try cluster.startBlank(victim)
       if cluster.leader == leader, try cluster.change(.add(victim), at: leader) == .accepted {
@@ -159,10 +159,12 @@ struct WipedServers {
 
       cluster.world { $0.heal() }
       try cluster.run(for: .seconds(3))
-      let latestLeader = try cluster.awaitReadiness()
-      if cluster.committedConfiguration != voters([1, 2, 3]) { try cluster.make(.add(victim), of: [1, 2, 3]) }
+      let latestLeader = try cluster.awaitReadyLeader()
+      if cluster.committedConfiguration != voters([1, 2, 3]) {
+        try cluster.commitChange(.add(victim), expectingVoters: [1, 2, 3])
+      }
       try cluster.run(for: .milliseconds(500))
-      try cluster.expectCluster([1, 2, 3])
+      try cluster.expectWorkingCluster(voters: [1, 2, 3])
       try cluster.run(for: .milliseconds(300))
       try expectMatchIndexWithinLog(
         of: victim, at: cluster.leader ?? latestLeader, in: cluster,
@@ -176,7 +178,7 @@ struct WipedServers {
     arguments: [true, false])
   func startsOver(isCompacted: Bool) {
     let settings = Settings(snapshots: SnapshotSettings(interval: nil, chunkSize: 16))
-    examineDiskLoss(servers: 3, settings: settings, link: inOrder) { cluster in
+    examineDiskLoss(servers: 3, settings: settings, link: .fifo) { cluster in
       try cluster.startTerm(of: 1, with: [2])
       for number in 1...3 { try cluster.accept(command(number), by: 1) }
       try cluster.replicate(from: 1, to: [2, 3])
@@ -197,7 +199,7 @@ struct WipedServers {
         \(cluster.progress(of: 3, at: 1)?.matchIndex ?? .zero).
         """,
         advice: "Reset a follower's progress when a fresh reply reports a conflict at or below its matchIndex.")
-      try cluster.expectCluster([1, 2, 3])
+      try cluster.expectWorkingCluster(voters: [1, 2, 3])
     }
   }
 }

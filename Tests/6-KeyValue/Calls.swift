@@ -594,7 +594,7 @@ struct Calls {
   func lateResponses() {
     lab.inspect {
       let answers: [Response.Answer] = [.opened(9), .done([]), .resultNotKept, .refused("no"), .expired, .busy]
-      for answer in noted(answers) {
+      for answer in tracked(answers) {
         var (client, current) = try startCallWithPositiveNumber()
         let effects = client.receive(response(current.number - 1, answer), from: 1)
         let retry = request(in: fireRetryTimer(&client))?.request
@@ -646,7 +646,7 @@ struct Calls {
         ([1, 2, 3, 7], 8, [1, 2, 3, 7]), ([1, 2, 3], 4, [1, 2, 3, 7]), ([], 9, [1, 2, 3, 7]),
         ([4, 5, 6], 9, [4, 5, 6]),
       ]
-      for (members, index, expected) in noted(updates) {
+      for (members, index, expected) in tracked(updates) {
         // A late response only updates the members.
         _ = client.receive(
           Response(to: current.number - 1, .redirected(to: nil), members: members, asOf: index), from: 1)
@@ -686,7 +686,7 @@ struct Calls {
   func formerMembers() {
     lab.inspect {
       var (client, current) = try startCallWithPositiveNumber()
-      for (members, index) in noted([([4, 5], 8), ([6], 9)] as [(ServerSet, Index)]) {
+      for (members, index) in tracked([([4, 5], 8), ([6], 9)] as [(ServerSet, Index)]) {
         _ = client.receive(
           Response(to: current.number - 1, .redirected(to: nil), members: members, asOf: index), from: 1)
       }

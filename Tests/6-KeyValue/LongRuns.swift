@@ -15,7 +15,7 @@ struct LongRuns {
       cluster.addClients(3, knowing: cluster.servers)
       try cluster.run(for: .seconds(4), mixing: [.calls(randomWorkload(keys: 3)), .compact, .change])
 
-      try cluster.settle()
+      try cluster.healAndAwaitStability()
       try cluster.finishCalls()
       try cluster.finishCallsWithoutOneMember { cluster, _ in
         for client in cluster.clients { cluster.call(.append("k0", bytes("\(client) ")), by: client) }

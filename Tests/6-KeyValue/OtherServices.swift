@@ -259,7 +259,7 @@ struct OtherServices {
         ("a compaction", { $0.compact(through: 1, []).1 }), ("a membership change", { $0.change(.add(3)).1 }),
         ("a call to `resetPeers`", { $0.resetPeers(to: [1]).1 }), ("a proposal", { $0.propose([]).1 }),
       ]
-      for (offset, name) in noted(events.map { $0.name }.enumerated()) {
+      for (offset, name) in tracked(events.map { $0.name }.enumerated()) {
         let number = UInt64(offset) + 1
         if offset == events.count - 1 { useForeignInput("an entry that the service did not write") }
         submit(Request(number: number, .open), to: &server)

@@ -242,7 +242,7 @@ struct Requests {
 
   @Test("Duplicates of a pending request produce one entry and one response", .graded("§8"))
   func twice() {
-    lab.examine(servers: 3, link: inOrder) { cluster in
+    lab.examine(servers: 3, link: .fifo) { cluster in
       let leader = try cluster.awaitLeader()
       let session = try cluster.openSession(at: leader)
       let logLength = cluster.log(leader).count
@@ -287,7 +287,7 @@ struct Requests {
       // The session either expires or is evicted by newer ones. Each case runs on a copy of the cluster.
       // A design that never expires or evicts sessions still has this one, and recognizes the retry.
       for (idleTime, newSessions) in [(limits.lifetime * 2, 0), (.zero, limits.count)] {
-        try cluster.branch { cluster in
+        try cluster.runOnCopy { cluster in
           try cluster.run(for: idleTime)
           for number in 0..<newSessions { _ = try cluster.openSession(at: leader, number: UInt64(number + 1), by: 2) }
           try expectRetryHasNoEffect(in: session, at: leader, &cluster)

@@ -29,7 +29,7 @@ struct Safety {
   @Test("Every command has the right effect on every value, twice, and after a snapshot", .graded("lesson 6"))
   func commands() {
     lab.inspect {
-      for (stored, command) in noted(smallCases(key: "") + smallCases(key: "a")) {
+      for (stored, command) in tracked(smallCases(key: "") + smallCases(key: "a")) {
         var store = Store()
         var value = stored
         _ = store.apply(stored.map { [StoreCommand.put(command.key, $0).bytes] } ?? [])

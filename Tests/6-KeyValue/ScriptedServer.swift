@@ -156,7 +156,7 @@ extension ScriptedService {
   /// Returns the entries that a leader in `term` appends for C1's requests, in the format of the service under test.
   static func log(for requests: [Request], in term: Term) throws -> [Entry] {
     var leader = try leader(in: term)
-    for request in noted(requests) { _ = leader.receive(request, from: 1) }
+    for request in tracked(requests) { _ = leader.receive(request, from: 1) }
     return leader.persistent.entries
   }
 

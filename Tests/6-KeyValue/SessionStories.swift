@@ -85,7 +85,7 @@ struct SessionStories {
 
   @Test("The log time keeps advancing under a new leader", .graded("thesis §6.3"))
   func nextLeader() {
-    lab.examine(servers: 3, settings: settings, link: inOrder) { cluster in
+    lab.examine(servers: 3, settings: settings, link: .fifo) { cluster in
       let leader = try cluster.awaitLeader()
       try cluster.run(for: .seconds(5))
       try cluster.fire(.heartbeat, of: leader)

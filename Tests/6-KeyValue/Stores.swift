@@ -12,7 +12,7 @@ struct Stores {
   private func expectResults(_ steps: [(StoreCommand, StoreResult)], in store: inout Store, original: Store? = nil)
     throws
   {
-    for (offset, name) in noted(steps.map { describe($0.0) }.enumerated()) {
+    for (offset, name) in tracked(steps.map { describe($0.0) }.enumerated()) {
       let (command, expected) = steps[offset]
       let found = try result(of: command, in: &store)
       try require(
@@ -119,7 +119,7 @@ struct Stores {
         error == nil, .convention(.limits),
         "Expected a value of the maximum size to be accepted, but it was refused: \(error ?? "").")
       // A refusal promises that the command was never executed, but a retry is validated after its first execution.
-      for command in noted([StoreCommand.append("a", [1]), .compareAndSwap("a", nil, [1]), .delete("b")]) {
+      for command in tracked([StoreCommand.append("a", [1]), .compareAndSwap("a", nil, [1]), .delete("b")]) {
         let error = store.validationError(for: command.bytes)
         try require(
           error == nil, .safety(.limits),
@@ -197,7 +197,7 @@ struct Stores {
         [[5], [1, 0, 0, 0, 97], [2, 0, 0, 0, 1, 2], [0, 0, 0, 0]],
       ]
       useForeignInput("bytes that are not a command")
-      for (command, fields) in noted(zip(commands, expectedFields)) {
+      for (command, fields) in tracked(zip(commands, expectedFields)) {
         let valueNames = fields.count == 4 ? ["the expected value", "the new value"] : ["the value"]
         try expect(command.bytes, of: describe(command), toBe: fields, named: ["the kind", "the key"] + valueNames)
         let decoded = try? StoreCommand(command.bytes)
@@ -238,7 +238,7 @@ struct Stores {
     let results: [StoreResult] = [
       .value(nil), .value([]), .value([1]), .done, .swapped(true), .swapped(false), .tooLong, .notUnderstood,
     ]
-    for (result, bytes) in noted(zip(results, [[1], [2], [2, 1], [3], [4], [5], [6], [7]] as [[UInt8]])) {
+    for (result, bytes) in tracked(zip(results, [[1], [2], [2, 1], [3], [4], [5], [6], [7]] as [[UInt8]])) {
       let fields = [[bytes[0]], Array(bytes.dropFirst())]
       try expect(result.bytes, of: "\(result)", toBe: fields, named: ["the kind", "the value"])
       let decoded = try? StoreResult(result.bytes)

@@ -87,7 +87,7 @@ struct EarlierLessons {
 
   @Test("The conventions of the earlier labs still hold", .graded("§5.1, §5.3"))
   func conventions() {
-    let rules = [.followerProgress, .compaction] + Property.ofElections + Property.ofReplication
+    let rules = [.followerProgress, .compaction] + Property.electionRules + Property.replicationRules
     // `replay` drives the cluster, and also delivers delayed and duplicate copies of its messages.
     Scenarios(lab).earlierConventions(rules, settings: compacting) { replay, cluster in
       try replay.sendSnapshot(in: &cluster)

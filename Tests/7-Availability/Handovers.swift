@@ -25,7 +25,7 @@ struct Handovers {
       try cluster.proposeSteadily(to: leader, milliseconds: 60)
 
       for change in [.remove(leader), .setLearners([leader])] + replacements {
-        try cluster.branch { cluster in
+        try cluster.runOnCopy { cluster in
           let term = cluster.term(leader)
           try cluster.change(change, at: leader)
           try cluster.proposeSteadily(to: leader, milliseconds: 1000)
@@ -43,7 +43,7 @@ struct Handovers {
 
   @Test("A leader accepts commands again if its removal is not committed in time", .graded("Thesis §3.10"))
   func stalled() {
-    lab.examine(servers: 3, settings: Self.settings(.singleServer), link: inOrder) { cluster in
+    lab.examine(servers: 3, settings: Self.settings(.singleServer), link: .fifo) { cluster in
       try cluster.elect(1, with: [2])
       try cluster.run(for: .milliseconds(100))
       try cluster.change(.remove(1), at: 1)
@@ -67,7 +67,7 @@ struct Handovers {
 
   @Test("A leader that is elected with its removal in its log postpones commands from the start", .graded("§6"))
   func inherited() {
-    lab.examine(servers: 3, settings: Self.settings(.singleServer), link: inOrder) { cluster in
+    lab.examine(servers: 3, settings: Self.settings(.singleServer), link: .fifo) { cluster in
       try cluster.elect(1, with: [2])
       try cluster.run(for: .milliseconds(100))
       try cluster.change(.remove(1), at: 1)
@@ -84,7 +84,7 @@ struct Handovers {
 
   @Test("A leader that remains a voter accepts commands throughout a change", .graded("§6"))
   func stays() {
-    lab.examine(servers: 4, voters: [1, 2, 3], link: inOrder) { cluster in
+    lab.examine(servers: 4, voters: [1, 2, 3], link: .fifo) { cluster in
       try cluster.elect(1, with: [2])
       try cluster.run(for: .milliseconds(100))
       try cluster.change(.replace(with: [1, 4]), at: 1)

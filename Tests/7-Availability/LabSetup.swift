@@ -38,7 +38,7 @@ func examineUnderFaults(_ rule: Property, seeds: Int, at location: SourceLocatio
 func examineEveryPartition(
   at location: SourceLocation = #_sourceLocation, _ scenario: @escaping (inout Cluster, LeaderSide) throws -> Void
 ) {
-  lab.examine(servers: 5, voters: [1, 2, 3], link: inOrder, at: location) { cluster in
+  lab.examine(servers: 5, voters: [1, 2, 3], link: .fifo, at: location) { cluster in
     let leader = try cluster.awaitReadyLeader()
     try cluster.commitChange(.setLearners([4, 5]), at: leader, expecting: voters([1, 2, 3], learners: [4, 5]))
     let follower = ServerID(leader.number % 3 + 1)

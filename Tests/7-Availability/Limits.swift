@@ -47,7 +47,7 @@ struct Limits {
     .graded("etcd-io/raft, MaxUncommittedEntriesSize"))
   func found() {
     let settings = Settings(availability: AvailabilitySettings(uncommittedBytes: 200))
-    lab.examine(servers: 3, absent: [1], settings: settings, link: inOrder) { cluster in
+    lab.examine(servers: 3, absent: [1], settings: settings, link: .fifo) { cluster in
       let entries = (1...8).map { Entry(term: 1, .command(command("1234567\($0)"))) }
       cluster.world { $0.setDisk(DiskImage(savedState: PersistentState(term: 1, entries: entries)), of: 1) }
       try cluster.start(1)
@@ -71,7 +71,7 @@ struct Limits {
   @Test("An unresponsive follower is sent at most one window of entries", .graded("etcd-io/etcd 4969aa81a"))
   func window() {
     let settings = Settings(replication: ReplicationSettings(batch: ReplicationSettings.Batch(entries: 10), window: 3))
-    lab.examine(servers: 3, settings: settings, link: inOrder, covering: .lostMessage) { cluster in
+    lab.examine(servers: 3, settings: settings, link: .fifo, covering: .lostMessage) { cluster in
       try cluster.elect(1, with: [2])
       try cluster.run(for: .milliseconds(100))
 
@@ -130,7 +130,7 @@ struct Limits {
   @Test("A reply also acknowledges all earlier requests", .graded("etcd-io/raft, Inflights"))
   func merged() {
     let settings = Settings(replication: ReplicationSettings(batch: ReplicationSettings.Batch(entries: 1), window: 2))
-    lab.examine(servers: 3, settings: settings, link: inOrder, covering: .lostMessage) { cluster in
+    lab.examine(servers: 3, settings: settings, link: .fifo, covering: .lostMessage) { cluster in
       try cluster.elect(1, with: [2])
       try cluster.run(for: .milliseconds(100))
 
@@ -154,7 +154,7 @@ struct Limits {
   @Test("A partially received snapshot is discarded when its leader's term ends", .graded("Figure 13"))
   func halfReceived() {
     lab.examine(servers: 3, absent: [1, 2, 3]) { _ in
-      try lab.expectDropsHalfSnapshot(lab.start(1, in: voters([1, 2, 3])).server, 1)
+      try lab.expectDiscardsPartialSnapshot(lab.start(1, in: voters([1, 2, 3])).server, 1)
     }
   }
 }

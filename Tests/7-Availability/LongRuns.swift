@@ -9,11 +9,14 @@ import Vocabulary
 struct LongRuns {
   @Test("The cluster survives commands, changes and transfers under random faults", .graded("Thesis §3.10, §6.2, §9.6"))
   func everything() {
-    // `excusingSoleVoter` tolerates a design that cannot make progress with a single voter. Seed 37 exposes a rare bug.
-    durableLab.excusingSoleVoter.alwaysRunning(seeds: 37).auditing(.availability).examineMix(servers: 5, seeds: 60) {
+    // `allowingSingleVoterStall` tolerates a design that cannot make progress with a single voter. Seed 37 exposes a
+    // rare bug.
+    durableLab.allowingSingleVoterStall.alwaysRunning(seeds: 37).auditing(.availability).examineMix(
+      servers: 5, seeds: 60
+    ) {
       cluster in
       try cluster.run(for: .seconds(5), mixing: [.propose, .compact, .change, .setLearners, .transfer])
-      try cluster.settle()
+      try cluster.healAndAwaitStability()
       try cluster.expectCompaction(by: cluster.leaderConfiguration?.members ?? [])
 
       let leader = try cluster.awaitReadyLeader()

@@ -54,7 +54,7 @@ struct LostQuorums {
 
   /// Aborting a transfer must not discard the replies that the current CheckQuorum period has counted.
   private func examineAbortedTransfer() {
-    lab.examine(servers: 3, link: inOrder) { cluster in
+    lab.examine(servers: 3, link: .fifo) { cluster in
       try cluster.elect(1, with: [2])
       try cluster.run(for: .milliseconds(100))
       cluster.isolate(1)
@@ -85,7 +85,7 @@ struct LostQuorums {
     .graded("§6, thesis §6.2"),
     arguments: [1, 2])
   func joint(side: Int) {
-    lab.examine(servers: 5, voters: [1, 2, 3], link: inOrder) { cluster in
+    lab.examine(servers: 5, voters: [1, 2, 3], link: .fifo) { cluster in
       try cluster.elect(3, with: [1])
       try cluster.run(for: .milliseconds(100))
       try cluster.change(.replace(with: [3, 4, 5]), at: 3)
@@ -134,13 +134,13 @@ struct LostQuorums {
   /// A reply to a snapshot chunk keeps the leader in place for one period. A reply from an earlier term does not.
   private func examineSnapshotReplyAsOnlyReply() {
     let manualSnapshots = Settings(snapshots: SnapshotSettings(interval: nil, chunkSize: 16))
-    lab.examine(servers: 3, settings: manualSnapshots, link: inOrder) { cluster in
+    lab.examine(servers: 3, settings: manualSnapshots, link: .fifo) { cluster in
       try cluster.elect(1, with: [2])
       for number in 1...4 { try cluster.accept(command(number), by: 1) }
       try cluster.commitLog(of: 1, with: [2])
       cluster.dropAll()
       try cluster.compact(1)
-      try cluster.beginTransfer(from: 1, to: 3)
+      try cluster.beginSnapshotTransfer(from: 1, to: 3)
       try cluster.deliver(.installSnapshot, from: 1, to: 3)
       let reply = try cluster.intercept(.installSnapshotReply, from: 3, to: 1)
 
@@ -157,7 +157,7 @@ struct LostQuorums {
         1, in: 1, .convention(.quorumCheck),
         "In the last CheckQuorum period, S1 received only S3's reply to a snapshot chunk")
 
-      try cluster.inject(cluster.reply(.matched(through: 1), of: 0), from: 2, to: 1)
+      try cluster.inject(cluster.appendReply(.matched(through: 1), term: 0), from: 2, to: 1)
       try cluster.fire(Timer("quorum check"), of: 1)
       try require(
         !cluster.leads(1), .convention(.quorumCheck),

@@ -65,7 +65,7 @@ struct PreVotes {
 
   @Test("If two servers win their PreVote rounds, only one of them is elected", .graded("canonical/raft 0ed4553"))
   func twoCandidates() {
-    lab.examine(servers: 3, link: inOrder, covering: .election) { cluster in
+    lab.examine(servers: 3, link: .fifo, covering: .election) { cluster in
       try cluster.fire(.election, of: 1)
       try cluster.fire(.election, of: 2)
       for candidate: ServerID in [1, 2] { try cluster.exchangePreVote(from: candidate, to: 3) }
@@ -96,7 +96,7 @@ struct PreVotes {
   func lateReply() {
     // Election timers practically never expire by themselves, but stickiness still ends after the usual 150 ms.
     let settings = Settings(election: ElectionSettings(timeout: .milliseconds(150) ... .seconds(1000)))
-    lab.examine(servers: 3, settings: settings, link: inOrder, covering: .preVote) { cluster in
+    lab.examine(servers: 3, settings: settings, link: .fifo, covering: .preVote) { cluster in
       try cluster.elect(1, with: [2])
       try cluster.replicate(from: 1, to: [2, 3])
       try cluster.run(for: .milliseconds(10))
@@ -129,7 +129,7 @@ struct PreVotes {
         """,
         advice: "Count a PreVote reply only if it is from the latest round and the term, vote and role are unchanged.")
 
-      try cluster.inject(cluster.append([], after: .origin, of: 2), from: 2, to: 3)
+      try cluster.inject(cluster.appendRequest([], after: .origin, term: 2), from: 2, to: 3)
       try cluster.fireIfArmed(Timer("stickiness"), of: 3)
       try cluster.fire(.election, of: 3)
       try cluster.deliver(reply)
@@ -153,9 +153,9 @@ struct PreVotes {
 
       // S3 follows S1, and S4 has no configuration and an empty log. The simulator checks that both ignore these
       // messages.
-      try cluster.inject(cluster.append([], after: .origin, of: 1), from: 1, to: 3)
+      try cluster.inject(cluster.appendRequest([], after: .origin, term: 1), from: 1, to: 3)
       // A request that conflicts with the log also renews stickiness, because its reply counts toward a lease.
-      try cluster.inject(cluster.append([], after: at(1, 1), of: 1), from: 1, to: 3)
+      try cluster.inject(cluster.appendRequest([], after: at(1, 1), term: 1), from: 1, to: 3)
       for message in [preVote, .requestVote(request)] { try cluster.inject(message, from: 2, to: 3) }
       for message in [preVote, .requestVoteInTransfer(request)] { try cluster.inject(message, from: 2, to: 4) }
 
@@ -166,7 +166,7 @@ struct PreVotes {
         advice: "Leader stickiness does not apply to `.requestVoteInTransfer`.")
 
       // S4 learns a term but receives no entries, so it must keep ignoring all candidates.
-      try cluster.inject(cluster.append([], after: .origin, of: 1), from: 1, to: 4)
+      try cluster.inject(cluster.appendRequest([], after: .origin, term: 1), from: 1, to: 4)
       try cluster.fireIfArmed(Timer("stickiness"), of: 4)
       for message in [preVote, .requestVote(request), .requestVoteInTransfer(request)] {
         try cluster.inject(message, from: 2, to: 4)
@@ -202,7 +202,7 @@ struct PreVotes {
 
   @Test("A delayed PreVote grant does not affect an elected leader", .graded("Thesis §9.6"), arguments: [false, true])
   func lateYes(asksAgain: Bool) {
-    lab.examine(servers: 3, link: inOrder, covering: .preVote) { cluster in
+    lab.examine(servers: 3, link: .fifo, covering: .preVote) { cluster in
       try cluster.fire(.election, of: 1)
       try cluster.deliver(.preVote, from: 1, to: 3)
       var lateGrant = try cluster.intercept(.preVoteReply, from: 3, to: 1)
@@ -334,7 +334,7 @@ struct PreVotes {
 
   @Test("Starting a PreVote round does not clear the server's vote", .graded("canonical/raft 98d8f51"))
   func vote() {
-    lab.examine(servers: 3, link: inOrder, covering: .preVote) { cluster in
+    lab.examine(servers: 3, link: .fifo, covering: .preVote) { cluster in
       // S1 and S2 are candidates in term 1. S3 votes for S1 and starts a PreVote round before S2's request arrives.
       try cluster.fire(.election, of: 1)
       try cluster.fire(.election, of: 2)
@@ -346,7 +346,7 @@ struct PreVotes {
         false, in: step, by: .oneVote,
         """
         S3 voted for S1 in term 1 and then started a PreVote round. Expected it to refuse S2's RequestVote for term 1, \
-        but it \(step.verdict).
+        but it \(step.voteOutcome).
         """)
     }
   }
@@ -356,7 +356,7 @@ struct PreVotes {
   func reelection(servers: Int) {
     // A server must keep retrying, however many of its PreVotes are lost.
     lab.examine(servers: servers) { cluster in
-      try cluster.loseEvery(.preVote)
+      try cluster.runWhileDropping(.preVote)
       try cluster.awaitLeader(within: .seconds(30))
     }
 
@@ -374,10 +374,10 @@ struct PreVotes {
 
   @Test("A pre-candidate in an old term learns the newer term and is elected", .graded("Thesis §9.6, §5.1"))
   func oldTerm() {
-    lab.examine(servers: 3, absent: [3], link: inOrder, covering: .preVote) { cluster in
+    lab.examine(servers: 3, absent: [3], link: .fifo, covering: .preVote) { cluster in
       // Only S1 can be elected, because its log is longer, but S2 is four terms ahead.
-      try cluster.inject(cluster.append(entries([1]), after: .origin, of: 1), from: 3, to: 1)
-      try cluster.inject(cluster.request(of: 5, last: .origin), from: 3, to: 2)
+      try cluster.inject(cluster.appendRequest(entries([1]), after: .origin, term: 1), from: 3, to: 1)
+      try cluster.inject(cluster.voteRequest(term: 5, last: .origin), from: 3, to: 2)
       let isElected = try cluster.run(until: { $0.leads(1) }, within: .seconds(2))
       try require(
         isElected, .progress(.preVote),

@@ -80,20 +80,20 @@ struct Safety {
     }
     let requests = transfers + changes
 
-    scenarios.lab.examine(servers: 4, voters: [1, 2, 3], link: inOrder) { cluster in
+    scenarios.lab.examine(servers: 4, voters: [1, 2, 3], link: .fifo) { cluster in
       cluster.auditors.append(LeaseRules())
       try cluster.startTerm(of: 1, with: [2])
       try cluster.commitLog(of: 1, with: [2, 3])
       // S4 becomes a learner, and S3 lacks that entry.
-      try cluster.begin(.setLearners([4]), at: 1)
+      try cluster.beginChange(.setLearners([4]), at: 1)
       try cluster.commitLog(of: 1, with: [2, 4])
       cluster.dropAll()
 
-      // Try every pair of actions. `explore` runs each on a copy of the cluster, where the auditors check it.
+      // Try every pair of actions. `checkSafetyOnCopy` runs each on a copy of the cluster, where the auditors check it.
       for firstRequest in requests {
-        try cluster.explore { cluster in
+        try cluster.checkSafetyOnCopy { cluster in
           try firstRequest(&cluster)
-          for nextAction in requests + [dropVotes, reelectLeader] { try cluster.explore(nextAction) }
+          for nextAction in requests + [dropVotes, reelectLeader] { try cluster.checkSafetyOnCopy(nextAction) }
         }
       }
     }
@@ -102,7 +102,7 @@ struct Safety {
 
   /// S2 gets TimeoutNow while only it has S1's last entry, or after S1 has given up and committed more without it.
   private func examineLateTimeoutNow() {
-    scenarios.lab.examine(servers: 5, link: inOrder) { cluster in
+    scenarios.lab.examine(servers: 5, link: .fifo) { cluster in
       try cluster.startTerm(of: 1, with: [2, 3])
       try cluster.commitLog(of: 1, with: [2, 3, 4, 5])
       try cluster.accept(command("a"), by: 1)
@@ -110,7 +110,7 @@ struct Safety {
       try cluster.replicate(from: 1, to: [2], expecting: "a TimeoutNow") { !$0.inFlight(.timeoutNow).isEmpty }
       let request = try cluster.intercept(.timeoutNow, from: 1, to: 2)
 
-      try cluster.explore { try $0.deliver(request) }
+      try cluster.checkSafetyOnCopy { try $0.deliver(request) }
 
       try cluster.fire(Timer("transfer"), of: 1)
       try cluster.accept(command("b"), by: 1)

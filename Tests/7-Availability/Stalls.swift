@@ -83,7 +83,7 @@ struct Stalls {
 
   @Test("No leader is elected while only a learner has the newest log", .graded("etcd #12359"))
   func learnerAhead() {
-    lab.examine(servers: 4, voters: [1, 2, 3], link: inOrder, covering: .preVote) { cluster in
+    lab.examine(servers: 4, voters: [1, 2, 3], link: .fifo, covering: .preVote) { cluster in
       let firstLeader = try cluster.awaitReadyLeader()
       try cluster.commitChange(.setLearners([4]), at: firstLeader, expecting: voters([1, 2, 3], learners: [4]))
       try cluster.run(for: .milliseconds(100))

@@ -38,7 +38,7 @@ struct Successors {
 
   @Test("The only remaining voter elects itself even if TimeoutNow is lost", .graded("Thesis §4.2.2"))
   func alone() {
-    lab.examine(servers: 2, link: inOrder, covering: .committedConfiguration) { cluster in
+    lab.examine(servers: 2, link: .fifo, covering: .committedConfiguration) { cluster in
       try cluster.elect(1, with: [2])
       try cluster.run(for: .milliseconds(100))
 

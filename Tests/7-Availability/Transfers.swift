@@ -72,7 +72,7 @@ struct Transfers {
       try cluster.run(for: .milliseconds(200))
       let reachableVoters = cluster.committedConfiguration.voters.intersection(side.servers)
       for target in reachableVoters.subtracting([side.leader]) {
-        try cluster.branch { cluster in
+        try cluster.runOnCopy { cluster in
           let term = cluster.term(side.leader)
           try startTransfer(to: target, at: side.leader, &cluster)
           _ = try cluster.run(until: { $0.leads(target) }, within: .milliseconds(100))
@@ -105,7 +105,7 @@ struct Transfers {
         """)
     }
 
-    lab.examine(servers: 3, link: inOrder) { cluster in
+    lab.examine(servers: 3, link: .fifo) { cluster in
       try cluster.elect(1, with: [2])
       try cluster.run(for: .milliseconds(100))
       try cluster.accept(command("new"), by: 1)
@@ -211,7 +211,7 @@ struct Transfers {
 
   @Test("The leader resends a lost TimeoutNow", .graded("Thesis §3.10"))
   func lostRequest() {
-    lab.examine(servers: 3, link: inOrder, covering: .lostMessage, .timeoutNow) { cluster in
+    lab.examine(servers: 3, link: .fifo, covering: .lostMessage, .timeoutNow) { cluster in
       try cluster.elect(1, with: [2])
       try cluster.run(for: .milliseconds(100))
 
@@ -238,7 +238,7 @@ struct Transfers {
 
   @Test("TimeoutNow is accepted only from the leader of the current term", .graded("Thesis §3.10"))
   func lateRequest() {
-    lab.examine(servers: 3, link: inOrder, covering: .timeoutNow) { cluster in
+    lab.examine(servers: 3, link: .fifo, covering: .timeoutNow) { cluster in
       try cluster.elect(1, with: [2])
       try cluster.run(for: .milliseconds(100))
       try startTransfer(to: 2, at: 1, &cluster)
@@ -264,7 +264,7 @@ struct Transfers {
 
   @Test("Leadership can be transferred back and forth within one election timeout", .graded("Thesis §3.10"))
   func toAndFro() {
-    lab.examine(servers: 3, link: inOrder, covering: .timeoutNow) { cluster in
+    lab.examine(servers: 3, link: .fifo, covering: .timeoutNow) { cluster in
       try cluster.elect(1, with: [2])
       try cluster.run(for: .milliseconds(100))
       for (leader, target) in [(1, 2), (2, 1)] as [(ServerID, ServerID)] {
@@ -296,7 +296,7 @@ struct Transfers {
 
   @Test("An impossible transfer is refused with the right reason", .graded("Thesis §3.10"))
   func refusals() {
-    lab.examine(servers: 4, voters: [1, 2, 3], link: inOrder) { cluster in
+    lab.examine(servers: 4, voters: [1, 2, 3], link: .fifo) { cluster in
       func expectTransfer(to target: ServerID?, at id: ServerID, answers expected: TransferAnswer) throws {
         let answer = try cluster.transferLeadership(to: target, at: id)
         try require(

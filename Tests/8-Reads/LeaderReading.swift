@@ -80,7 +80,7 @@ struct LeaderReading {
 
   @Test("A read is answered once a quorum confirms a round that began after it arrived", .graded("Thesis §6.4"))
   func rounds() {
-    lab.enforcing(.readIndex).examine(servers: 6, voters: [1, 2, 3, 4, 5], link: inOrder) { cluster in
+    lab.enforcing(.readIndex).examine(servers: 6, voters: [1, 2, 3, 4, 5], link: .fifo) { cluster in
       let leader = try cluster.writeOldValueAndAwaitLeader()
       try cluster.change(.setLearners([6]), at: leader)
       try cluster.run(for: .milliseconds(300))
@@ -173,7 +173,7 @@ struct LeaderReading {
   func otherQuorums(mode: ReadSettings.Mode, areLearners: Bool) {
     let settings = Settings(service: fastRetries, reads: ReadSettings(mode: mode))
     lab.examine(
-      servers: 5, voters: [1, 2, 3], seeds: 5, settings: settings, link: inOrder, covering: .partition
+      servers: 5, voters: [1, 2, 3], seeds: 5, settings: settings, link: .fifo, covering: .partition
     ) { cluster in
       let leader = try cluster.writeOldValueAndAwaitLeader()
       let others = ServerSet([1, 2, 3]).subtracting([leader])
@@ -207,7 +207,7 @@ struct LeaderReading {
   @Test("A late reply to an earlier round does not confirm a later read", .graded("etcd-io/raft 63903dd"))
   func lateReply() {
     lab.examine(
-      servers: 3, seeds: 6, settings: Settings(service: fastRetries), link: inOrder
+      servers: 3, seeds: 6, settings: Settings(service: fastRetries), link: .fifo
     ) { cluster in
       let leader = try cluster.writeOldValueAndAwaitLeader()
       let follower = ServerID(leader.number % 3 + 1)
@@ -236,7 +236,7 @@ struct LeaderReading {
 
   @Test("A reply to a ConfirmLeadership from an earlier term does not confirm a read", .graded("§5.1, thesis §6.4"))
   func earlierLeadership() {
-    lab.examine(servers: 3, link: inOrder) { cluster in
+    lab.examine(servers: 3, link: .fifo) { cluster in
       let leader = try cluster.writeOldValueAndAwaitLeader()
       let follower = ServerID(leader.number % 3 + 1)
       try cluster.sendRead(number: 1, at: leader)
@@ -263,7 +263,7 @@ struct LeaderReading {
 
   @Test("A new leader answers reads only after committing an entry from its own term", .graded("etcd #7331"))
   func newLeader() {
-    lab.alwaysRunning(seeds: 8).examine(servers: 3, seeds: 8, link: inOrder, covering: .crash) { cluster in
+    lab.alwaysRunning(seeds: 8).examine(servers: 3, seeds: 8, link: .fifo, covering: .crash) { cluster in
       let leader = try cluster.writeOldValueAndAwaitLeader()
       try cluster.run(for: .milliseconds(100))
       try cluster.write("new")
@@ -326,7 +326,7 @@ struct LeaderReading {
     lab.examine(servers: 3) { cluster in
       let leader = try cluster.writeOldValueAndAwaitLeader()
       try cluster.sendRead(number: 1, at: leader)
-      try cluster.loseEvery(.confirmLeadership)
+      try cluster.runWhileDropping(.confirmLeadership)
       try cluster.sendRead(number: 2, at: leader)
       try cluster.expectRead(
         number: 2, at: leader, returns: "old", .readIndex, within: .seconds(30),

@@ -34,7 +34,7 @@ struct Leases {
     settings.election.heartbeatInterval = .milliseconds(interval)
     settings.reads.clockDrift = drift
     let lease = settings.election.minimumTimeout * (100 - drift) / 100
-    lab.enforcing(.lease).examine(servers: 3, settings: settings, link: inOrder) { cluster in
+    lab.enforcing(.lease).examine(servers: 3, settings: settings, link: .fifo) { cluster in
       let leader = try cluster.writeOldValueAndAwaitLeader()
       let followers = cluster.servers.subtracting([leader])
       var number: UInt64 = 0
@@ -102,7 +102,7 @@ struct Leases {
   func lateReplies(interval: Int) {
     var settings = withLeases
     settings.election.heartbeatInterval = .milliseconds(interval)
-    lab.examine(servers: 3, seeds: 10, settings: settings, link: inOrder, covering: .partition) { cluster in
+    lab.examine(servers: 3, seeds: 10, settings: settings, link: .fifo, covering: .partition) { cluster in
       let leader = try cluster.writeOldValueAndAwaitLeader()
       let follower = ServerID(leader.number % 3 + 1)
       try cluster.run(for: .milliseconds(300))
@@ -136,7 +136,7 @@ struct Leases {
     "A leadership transfer ends the lease, even if the transfer is aborted", .graded("Thesis §6.4.1"),
     arguments: [false, true])
   func transfer(isGivenUp: Bool) {
-    lab.examine(servers: 3, seeds: 5, settings: withLeases, link: inOrder, covering: .timeoutNow) { cluster in
+    lab.examine(servers: 3, seeds: 5, settings: withLeases, link: .fifo, covering: .timeoutNow) { cluster in
       let leader = try cluster.writeOldValueAndAwaitLeader()
       let target = ServerID(leader.number % 3 + 1)
       try cluster.run(for: .milliseconds(200))
@@ -185,7 +185,7 @@ struct Leases {
 
   @Test("A new leader uses its lease only after committing an entry from its own term", .graded("Thesis §6.4.1"))
   func newLeader() {
-    lab.examine(servers: 3, seeds: 8, settings: withLeases, link: inOrder, covering: .crash) { cluster in
+    lab.examine(servers: 3, seeds: 8, settings: withLeases, link: .fifo, covering: .crash) { cluster in
       let leader = try cluster.writeOldValueAndAwaitLeader()
       try cluster.run(for: .milliseconds(100))
       try cluster.write("new")
@@ -235,8 +235,8 @@ struct Leases {
       // number.
       let reply =
         isRefusal
-        ? cluster.reply(.refused, of: cluster.term(leader), number: 1000)
-        : cluster.reply(.matched(through: .zero), of: 1, number: 1000)
+        ? cluster.appendReply(.refused, term: cluster.term(leader), number: 1000)
+        : cluster.appendReply(.matched(through: .zero), term: 1, number: 1000)
       // The wrapped server of lab 7 sends both replies, whatever the design of this lab.
       try cluster.deliver(copyOf: reply, from: follower, to: leader)
 
@@ -267,7 +267,7 @@ struct Leases {
       try cluster.startAll(except: [1])
 
       // Neither a request from a former leader nor a PreVote changes anything.
-      try cluster.inject(cluster.append([], after: .origin, of: 1), from: 1, to: 3)
+      try cluster.inject(cluster.appendRequest([], after: .origin, term: 1), from: 1, to: 3)
       try cluster.inject(.preVote(PreVote(term: 9, number: 1, last: at(1, 1))), from: 1, to: 3)
 
       let cases: [(server: ServerID, milliseconds: Int, grantsVote: Bool)] = [
@@ -275,7 +275,7 @@ struct Leases {
       ]
       for (server, milliseconds, expected) in cases {
         try cluster.run(for: .milliseconds(milliseconds) - cluster.now.duration(since: .start))
-        let step = try cluster.inject(cluster.request(of: 9, last: at(1, 1)), from: 1, to: server)
+        let step = try cluster.inject(cluster.voteRequest(term: 9, last: at(1, 1)), from: 1, to: server)
         // Without leases, a restarted server has no promise to keep.
         if step.vote?.granted == true, !expected, try !unusedCluster.usesLeases() { return }
         try cluster.conventions.require(
@@ -296,7 +296,7 @@ struct Leases {
 
   @Test("A restart does not let a voter break the leader's lease", .graded("Thesis §6.4.1"))
   func restart() {
-    lab.examine(servers: 3, seeds: 10, settings: withLeases, link: inOrder, covering: .crash) { cluster in
+    lab.examine(servers: 3, seeds: 10, settings: withLeases, link: .fifo, covering: .crash) { cluster in
       let unusedCluster = cluster
       let leader = try cluster.writeOldValueAndAwaitLeader()
       let voter = ServerID(leader.number % 3 + 1)
@@ -323,7 +323,7 @@ struct Leases {
 
   @Test("A leader that removes itself stops using its lease", .graded("Thesis §6.4.1"))
   func removal() {
-    lab.examine(servers: 2, seeds: 3, settings: withLeases, link: inOrder, covering: .crash) { cluster in
+    lab.examine(servers: 2, seeds: 3, settings: withLeases, link: .fifo, covering: .crash) { cluster in
       let leader = try cluster.writeOldValueAndAwaitLeader()
       let successor = ServerID(leader.number % 2 + 1)
       try cluster.run(for: .milliseconds(200))

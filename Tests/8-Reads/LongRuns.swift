@@ -16,12 +16,12 @@ struct LongRuns {
       cluster.add((1...3).map { _ in SubmittedClient(of: cluster.servers, cluster.simulation.settings.service) })
       var directReader = DirectReader()
       let read = Action<Submitted<Durable<StoreServer>>>(weight: 10) { cluster, id in
-        try directReader.read(at: cluster.chance(0.5) ? id : cluster.anyServer(), in: &cluster)
+        try directReader.read(at: cluster.chance(0.5) ? id : cluster.randomServer(), in: &cluster)
       }
       try cluster.run(
         for: .seconds(4), mixing: [.calls(mostlyReads(keys: 2)), read, .compact, .change, .setLearners, .transfer])
 
-      try cluster.settle()
+      try cluster.healAndAwaitStability()
       try cluster.finishCalls()
       try cluster.finishCallsWithoutOneMember { cluster, id in
         for _ in 1...3 { try directReader.read(at: id, in: &cluster) }
@@ -38,7 +38,7 @@ struct LongRuns {
 
   @Test("Steady reads neither depose a leader nor prevent the election of the next one", .graded("§5.2"))
   func steadyLoad() {
-    lab.examine(servers: 3, link: inOrder) { cluster in
+    lab.examine(servers: 3, link: .fifo) { cluster in
       let leader = try cluster.awaitLeader()
       let term = cluster.term(leader)
       try readSteadily(in: &cluster, rounds: 40)
@@ -66,7 +66,7 @@ struct LongRuns {
 
   @Test("Reads follow the earlier labs' conventions for terms and timers", .graded("§5.1, §5.2"))
   func conventions() {
-    lab.enforcing(.currentTerm, .electionTimer).examine(servers: 3, link: inOrder) { cluster in
+    lab.enforcing(.currentTerm, .electionTimer).examine(servers: 3, link: .fifo) { cluster in
       try cluster.startTerm(of: 1, with: [2])
       try cluster.commitLog(of: 1, with: [2])
       // S3 learns of its leader before it has an entry from the leader's term. Its first ReadIndex is lost.

@@ -24,7 +24,7 @@ struct ReadCommands {
         (malformed, nil),
       ]
 
-      for (command, expected) in noted(cases) {
+      for (command, expected) in tracked(cases) {
         let result = store.read(command)
         let name = StoreText.command(command) ?? "malformed bytes"
         try require(

@@ -51,7 +51,7 @@ struct ReadingAnywhere {
 
   @Test("A lagging server catches up to the read index before answering", .graded("Thesis §6.4"))
   func behind() {
-    lab.examine(servers: 3, seeds: 5, link: inOrder, covering: .lostMessage) { cluster in
+    lab.examine(servers: 3, seeds: 5, link: .fifo, covering: .lostMessage) { cluster in
       let leader = try cluster.writeOldValueAndAwaitLeader()
       let follower = ServerID(leader.number % 3 + 1)
       try cluster.run(for: .milliseconds(100))
@@ -79,7 +79,7 @@ struct ReadingAnywhere {
 
   @Test("The read index of one read is not used for a later read", .graded("Thesis §6.4"))
   func laterRead() {
-    lab.examine(servers: 3, link: inOrder) { cluster in
+    lab.examine(servers: 3, link: .fifo) { cluster in
       let leader = try cluster.writeOldValueAndAwaitLeader()
       let follower = ServerID(leader.number % 3 + 1)
       try cluster.run(for: .milliseconds(100))

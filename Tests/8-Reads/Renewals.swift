@@ -44,7 +44,7 @@ struct Renewals {
     "An expired lease is renewed with the next heartbeat, however late the heartbeats are", .graded("Thesis §6.4.1"))
   func lateHeartbeats() {
     let election = ElectionSettings(heartbeatInterval: .milliseconds(10))
-    lab.examine(servers: 3, settings: Settings(election: election, reads: ReadSettings(mode: .lease)), link: inOrder) {
+    lab.examine(servers: 3, settings: Settings(election: election, reads: ReadSettings(mode: .lease)), link: .fifo) {
       cluster in
       let leader = try cluster.writeOldValueAndAwaitLeader()
       for number in 1...6 as ClosedRange<UInt64> {

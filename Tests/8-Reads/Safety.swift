@@ -26,7 +26,7 @@ struct Safety {
       { try $0.fire(.heartbeat, of: 1) }, { try $0.sendRead(number: 1, at: 1) },
       { try $0.send(Request(number: 1, .open), from: ClientID(8), to: 1) },
     ]
-    scenarios.lab.examine(servers: 3, settings: withLeases, link: inOrder) { cluster in
+    scenarios.lab.examine(servers: 3, settings: withLeases, link: .fifo) { cluster in
       try cluster.fire(.election, of: 1)
       // The leader's first heartbeats may take another path than later ones, and each lease may have its own timer.
       try pauseAfterEachEffect(count: 24, in: &cluster) { _ in }
@@ -44,7 +44,7 @@ struct Safety {
   ) throws {
     let pause = withLeases.election.minimumTimeout + .milliseconds(5)
     for effectCount in 1...count {
-      try cluster.explore { cluster in
+      try cluster.checkSafetyOnCopy { cluster in
         cluster.world { $0.pause(1, afterEffects: effectCount, for: pause) }
         try event(&cluster)
         guard try cluster.run(until: { !$0.isResponsive(1) }, within: .milliseconds(15)) else { return }
@@ -90,15 +90,16 @@ struct Safety {
   @Test("A waiting read is not released by a new term, or by the replies to an earlier read", .graded("Thesis §6.4"))
   func overlappingReads() {
     examineWithLeader(servers: 3) { cluster in
-      // Every 2 ms during read 1, try each disturbance. `explore` runs it on a copy, where the auditors check it.
+      // Every 2 ms during read 1, try each disturbance. `checkSafetyOnCopy` runs it on a copy, where the auditors check
+      // it.
       for firstServer: ServerID in [1, 2] {
-        try cluster.explore { cluster in
+        try cluster.checkSafetyOnCopy { cluster in
           try cluster.sendRead(number: 1, at: firstServer)
           for _ in 1...5 {
             for secondServer: ServerID in [1, 2] {
-              try cluster.explore { try readAgain(at: secondServer, after: firstServer, in: &$0) }
+              try cluster.checkSafetyOnCopy { try readAgain(at: secondServer, after: firstServer, in: &$0) }
             }
-            for id: ServerID in [1, 2] { try cluster.explore { try $0.depose(id) } }
+            for id: ServerID in [1, 2] { try cluster.checkSafetyOnCopy { try $0.depose(id) } }
             try cluster.run(for: .milliseconds(2))
           }
         }
@@ -150,7 +151,7 @@ struct Safety {
       examineWithLeader(servers: 2, settings) { cluster in
         for firstRequest in requests {
           for secondRequest in requests {
-            try cluster.explore { cluster in
+            try cluster.checkSafetyOnCopy { cluster in
               try firstRequest(&cluster)
               try secondRequest(&cluster)
               try cluster.sendRead(number: 1, at: 1)
@@ -165,7 +166,7 @@ struct Safety {
   private func examineWithLeader(
     servers: Int, _ settings: Settings = Settings(), _ scenario: @escaping (inout Cluster) throws -> Void
   ) {
-    scenarios.lab.examine(servers: servers, settings: settings, link: inOrder) { cluster in
+    scenarios.lab.examine(servers: servers, settings: settings, link: .fifo) { cluster in
       startAudit(&cluster)
       try cluster.fire(.election, of: 1)
       try cluster.run(for: .milliseconds(70))

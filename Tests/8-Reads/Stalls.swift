@@ -40,7 +40,7 @@ struct Stalls {
 
   @Test("Reads do not expire at a follower that keeps answering them", .graded("Thesis §6.4"))
   func steadyLoad() {
-    lab.examine(servers: 3, link: inOrder) { cluster in
+    lab.examine(servers: 3, link: .fifo) { cluster in
       let leader = try cluster.writeOldValueAndAwaitLeader()
       let follower = ServerID(leader.number % 3 + 1)
       // A read takes 8 ms, so some read is always waiting.
@@ -58,7 +58,7 @@ struct Stalls {
 
   @Test("A client does not wait for a busy follower", .graded("Thesis §6.4"))
   func busyFollower() {
-    lab.examine(servers: 3, settings: twoPendingRequests, link: inOrder, covering: .partition) { cluster in
+    lab.examine(servers: 3, settings: twoPendingRequests, link: .fifo, covering: .partition) { cluster in
       let leader = try cluster.writeOldValueAndAwaitLeader()
       let follower = ServerID(leader.number % 3 + 1)
       cluster.world { $0.cut(from: [follower], to: [leader]) }
@@ -69,7 +69,7 @@ struct Stalls {
 
   @Test("A leader that cannot confirm reads keeps a bounded number of them", .graded("Thesis §6.4"))
   func boundedLeader() {
-    lab.examine(servers: 3, settings: twoPendingRequests, link: inOrder) { cluster in
+    lab.examine(servers: 3, settings: twoPendingRequests, link: .fifo) { cluster in
       let leader = try cluster.writeOldValueAndAwaitLeader()
       let follower = ServerID(leader.number % 3 + 1)
       for number in 1...20 as ClosedRange<UInt64> {

@@ -43,7 +43,7 @@ struct Acceptors {
     lab.examine(servers: 1) { cluster in
       try cluster.send(.segment(1, .accept(edits("a")), in: 2), expecting: .done)
       let append = JournalRequest.segment(1, .append(edits("b"), at: 2), in: 2)
-      try cluster.branch { try $0.send(append, expecting: .outOfSync, .segmentRecovery) }
+      try cluster.runOnCopy { try $0.send(append, expecting: .outOfSync, .segmentRecovery) }
       try cluster.send(.segment(1, .finalize(end: 2), in: 2), expecting: .done)
       try cluster.send(.segment(1, .accept(edits("a")), in: 3), expecting: .done)
       try cluster.expectSegments(segment(1, "a", .finalized, in: 2), rule: .finalizedSegments)
@@ -111,7 +111,7 @@ struct Acceptors {
       for (column, copy) in copies.enumerated() {
         for laterSegment in [nil, segment(9, "y", .open, in: 2), segment(9, "y", .finalized, in: 2)] {
           let storedCopies = [copy, laterSegment].compactMap { $0 }
-          try cluster.branch { cluster in
+          try cluster.runOnCopy { cluster in
             try cluster.store(storedCopies)
             let lastSegment = storedCopies.last { !$0.edits.isEmpty }?.first
             try cluster.send(.newEpoch(3), expecting: .granted(lastSegment: lastSegment), .segmentRecovery)
@@ -120,7 +120,7 @@ struct Acceptors {
           }
 
           for (operation, epoch, results) in table {
-            try cluster.branch { cluster in
+            try cluster.runOnCopy { cluster in
               try cluster.store(storedCopies)
               try cluster.send(
                 .segment(1, operation, in: epoch), expecting: results[column] == nil ? .outOfSync : .done)

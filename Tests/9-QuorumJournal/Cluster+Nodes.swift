@@ -114,7 +114,7 @@ extension Cluster {
     var hasReplied = false
     while !hasReplied, effectCount < 50 {
       for seed in 1...24 as ClosedRange<UInt64> {
-        try branch { cluster in
+        try runOnCopy { cluster in
           cluster.world { $0.random = Random(seed: seed) }
           cluster.world { $0.crash(1, afterEffects: effectCount) }
           hasReplied = try cluster.send(request) != nil

@@ -32,7 +32,7 @@ extension Cluster {
       let ending: [String?] = mismatch.path.calls.suffix(2) + [mismatch.expected]
       guard replayedEndings.insert(ending).inserted else { continue }
       do {
-        try branch { try $0.replay(mismatch) }
+        try runOnCopy { try $0.replay(mismatch) }
       } catch var violation as Violation {
         violation.checkTitle = "Every short sequence of requests to a node has the specified results"
         throw violation

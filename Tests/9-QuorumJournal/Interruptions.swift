@@ -23,7 +23,7 @@ struct Interruptions {
   /// Returns the number of requests that reach these nodes in an undisturbed takeover.
   private func countRequests(in cluster: inout Cluster, through nodes: ServerSet) throws -> Int {
     var count = 0
-    try cluster.branch { cluster in
+    try cluster.runOnCopy { cluster in
       cluster.connect(2, to: nodes)
       try cluster.attempt(.takeOver, by: 2) { _, _ in
         count += 1
@@ -41,7 +41,7 @@ struct Interruptions {
       for firstMajority in cluster.majorities {
         for deliveredCount in 0...(try countRequests(in: &cluster, through: firstMajority)) {
           for secondMajority in cluster.majorities {
-            try cluster.branch { cluster in
+            try cluster.runOnCopy { cluster in
               var remaining = deliveredCount
               cluster.connect(2, to: firstMajority)
               try cluster.attempt(.takeOver, by: 2) { _, _ in
@@ -63,7 +63,7 @@ struct Interruptions {
       let requestCount = try countRequests(in: &cluster, through: cluster.servers)
       for firstLost in 0..<requestCount {
         for secondLost in firstLost + 1..<requestCount {
-          try cluster.branch { cluster in
+          try cluster.runOnCopy { cluster in
             var requestIndex = -1
             try cluster.attempt(.takeOver, by: 2) { _, _ in
               requestIndex += 1
@@ -92,7 +92,7 @@ struct Interruptions {
         var effectCount = 0
         var hasCrashed = true
         while hasCrashed, effectCount < 200 {
-          try cluster.branch { cluster in
+          try cluster.runOnCopy { cluster in
             cluster.world { $0.setDiskFaults(faults, of: node) }
             cluster.world { $0.crash(node, afterEffects: effectCount) }
             cluster.connect(2, to: majorities[0])

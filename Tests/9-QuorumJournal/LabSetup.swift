@@ -14,7 +14,7 @@ private let journalAdvice: [Property: String] = [
 ]
 
 /// The test harness for this lesson.
-let lab = Lab<Submitted<JournalNode>>(lesson: 9).advising(journalAdvice)
+let lab = Lab<Submitted<JournalNode>>(lesson: 9).overridingAdvice(journalAdvice)
   .usingClusters { count, settings, link, seed, trace in
     Cluster(journalOf: count, settings: settings, link: link, seed: seed, trace: trace)
   }

@@ -12,9 +12,9 @@ struct LongRuns {
   /// Chooses random fault rates for this run's links and disks.
   private func configureRandomFaults(for cluster: inout Cluster) {
     var linkFaults = FaultMix()
-    linkFaults.loss = Double(cluster.number(in: 0...4)) / 100
-    linkFaults.duplication = Double(cluster.number(in: 0...20)) / 100
-    linkFaults.delay = Double(cluster.number(in: 0...4)) / 100
+    linkFaults.loss = Double(cluster.randomNumber(in: 0...4)) / 100
+    linkFaults.duplication = Double(cluster.randomNumber(in: 0...20)) / 100
+    linkFaults.delay = Double(cluster.randomNumber(in: 0...4)) / 100
     cluster.world { $0.setLinks(linkFaults) }
     cluster.world { $0.network.changeAll { $0.maxDelay = .milliseconds(100) } }
     for node in cluster.servers {
@@ -29,12 +29,12 @@ struct LongRuns {
   private func injectRandomFaults(into cluster: inout Cluster, writer: ClientID) throws {
     if cluster.chance(0.5) { try cluster.startAll() }
     if cluster.chance(0.06) {
-      let node = cluster.anyServer()
-      let effectCount = cluster.number(in: 0...5)
+      let node = cluster.randomServer()
+      let effectCount = cluster.randomNumber(in: 0...5)
       cluster.world { $0.crash(node, afterEffects: effectCount) }
     }
     // A writer that reaches only one node leaves different copies behind, in whichever step it is.
-    if cluster.chance(0.06) { cluster.connect(writer, to: [cluster.anyServer()]) }
+    if cluster.chance(0.06) { cluster.connect(writer, to: [cluster.randomServer()]) }
   }
 
   /// Sometimes starts a takeover, and then submits a random command. Replaced writers keep writing, because they are
@@ -48,14 +48,14 @@ struct LongRuns {
     let lastCall = cluster.calls.last { $0.client == writer }
     let hasFailed = lastCall?.outcome.map { JournalResult($0) == nil } == true
     if lastCall == nil || hasFailed || cluster.chance(0.02) {
-      writer = ClientID(cluster.number(in: 1...3))
-      let majority = cluster.majorities[cluster.number(in: 0...cluster.majorities.count - 1)]
+      writer = ClientID(cluster.randomNumber(in: 1...3))
+      let majority = cluster.majorities[cluster.randomNumber(in: 0...cluster.majorities.count - 1)]
       cluster.connect(writer, to: cluster.chance(0.5) ? majority : cluster.servers)
       submitIfIdle(.takeOver, by: writer)
     }
 
-    let randomClient = ClientID(cluster.number(in: 1...3))
-    let choice = cluster.number(in: 1...10)
+    let randomClient = ClientID(cluster.randomNumber(in: 1...3))
+    let choice = cluster.randomNumber(in: 1...10)
     switch choice {
     case 1: submitIfIdle(.roll, by: writer)
     case 2: submitIfIdle(.read, by: 4)
@@ -79,7 +79,7 @@ struct LongRuns {
       for round in 1...150 {
         try injectRandomFaults(into: &cluster, writer: writer)
         submitRandomCommands(in: &cluster, writer: &writer, round: round)
-        try cluster.run(for: .milliseconds(cluster.number(in: 2...16)))
+        try cluster.run(for: .milliseconds(cluster.randomNumber(in: 2...16)))
       }
 
       try cluster.heal()

@@ -19,7 +19,7 @@ struct Recoveries {
       try cluster.failToWrite("e", to: [3], by: 1)
 
       for majority in cluster.majorities {
-        try cluster.branch { cluster in
+        try cluster.runOnCopy { cluster in
           try cluster.takeOver(by: 2, through: majority)
           try cluster.expectLog(majority.contains(3) ? "a b c d e" : "a b c d", rule: .segmentRecovery)
         }
@@ -115,7 +115,7 @@ struct Recoveries {
       try cluster.startFirstWriter()
       try cluster.write("a", by: 1)
       for (firstAcceptor, finalizer) in [(1, 3), (3, 1)] as [(ServerID, ServerID)] {
-        try cluster.branch { cluster in
+        try cluster.runOnCopy { cluster in
           try cluster.failToWrite("b", to: [firstAcceptor], by: 1)
           // One node accepts [a b]. Then the other two accept [a], and one of them finalizes it.
           try cluster.attempt(.takeOver, by: 2) { request, node in

@@ -59,7 +59,7 @@ struct Segments {
       try cluster.startSegment(1, with: "a b", in: 1)
       try cluster.send(.segment(1, .finalize(end: 3), in: 1), expecting: .done)
       try cluster.restart(1)
-      try cluster.branch { try $0.send(.segment(1, .finalize(end: 3), in: 2), expecting: .done) }
+      try cluster.runOnCopy { try $0.send(.segment(1, .finalize(end: 3), in: 2), expecting: .done) }
       try cluster.send(.segment(1, .append(edits("c"), at: 3), in: 1), expecting: .outOfSync, .finalizedSegments)
       try cluster.send(.segment(1, .start, in: 2), expecting: .outOfSync, .finalizedSegments)
       try cluster.send(.segment(1, .finalize(end: 4), in: 2), expecting: .outOfSync, .finalizedSegments)
@@ -74,10 +74,10 @@ struct Segments {
     lab.examine(servers: 1) { cluster in
       try cluster.send(.segment(1, .finalize(end: 3), in: 1), expecting: .outOfSync)
       try cluster.startSegment(1, with: "", in: 1)
-      try cluster.branch { try $0.send(.segment(1, .finalize(end: 1), in: 1), expecting: .outOfSync) }
+      try cluster.runOnCopy { try $0.send(.segment(1, .finalize(end: 1), in: 1), expecting: .outOfSync) }
       try cluster.startSegment(1, with: "a b", in: 1)
       for (end, epoch) in [(4, 1), (3, 2), (2, 1)] as [(Index, Epoch)] {
-        try cluster.branch { cluster in
+        try cluster.runOnCopy { cluster in
           try cluster.send(.segment(1, .finalize(end: end), in: epoch), expecting: .outOfSync, .finalizedSegments)
           try cluster.expectSegments(segment(1, "a b", .open, in: 1), rule: .finalizedSegments)
         }

@@ -67,7 +67,7 @@ struct Writing {
 
       // S1 still counts toward a majority for other requests.
       for command in [JournalCommand.read, .takeOver] {
-        try cluster.branch { cluster in
+        try cluster.runOnCopy { cluster in
           try cluster.crash(3)
           try cluster.perform(command, by: 1)
         }

@@ -147,7 +147,7 @@ package struct ExhaustiveCheck<State: Hashable> {
       var path = path
       path.append(call)
       // This loop runs once. It makes the report show the calls if the last one traps.
-      for calls in traced([path]) {
+      for calls in tracked([path]) {
         let expected = results[cell.result]
         let actual = call.run(&state)
         if PartialRun.hasReachedHole {

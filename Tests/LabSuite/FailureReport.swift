@@ -61,7 +61,8 @@ struct FailureReport {
   /// The failure as it is written to the event stream.
   var failure: Failure {
     var failure = Failure(
-      run: run.isSimulated ? run : nil, failing: failingSeedCount, played: seedCount, property: violation.property.name,
+      run: run.isSimulated ? run : nil, failing: failingSeedCount, seedCount: seedCount,
+      property: violation.property.name,
       section: violation.property.section, category: category.map(Failure.Category.init), holes: holes,
       headline: violation.explanation, report: text,
       recording: evidence.recording, events: evidence.events)

@@ -4,15 +4,15 @@ import Checkers
 import Simulator
 import Vocabulary
 
-/// The former name of `traced(_:file:line:)`.
-@available(swift, deprecated: 7, renamed: "traced(_:file:line:)")
-public func noted<Cases: Sequence>(_ cases: Cases, file: String = #filePath, line: Int = #line) -> TracedCases<Cases> {
-  traced(cases, file: file, line: line)
+/// The former name of `tracked(_:file:line:)`.
+@available(swift, deprecated: 7, renamed: "tracked(_:file:line:)")
+public func noted<Cases: Sequence>(_ cases: Cases, file: String = #filePath, line: Int = #line) -> TrackedCases<Cases> {
+  tracked(cases, file: file, line: line)
 }
 
-/// The former name of `TracedCases`.
-@available(swift, deprecated: 7, renamed: "TracedCases")
-public typealias Noted<Cases: Sequence> = TracedCases<Cases>
+/// The former name of `TrackedCases`.
+@available(swift, deprecated: 7, renamed: "TrackedCases")
+public typealias Noted<Cases: Sequence> = TrackedCases<Cases>
 
 /// The former name of `Link.fifo`.
 @available(swift, deprecated: 7, renamed: "Link.fifo")

@@ -68,7 +68,7 @@ package final class Watchdog: Sendable {
   private func poll() {
     advanceClocks()
     if let overdue = watches.withLock({ $0.values.first(where: \.isOverdue) }) {
-      stop(overdue, .endless, "did not finish within \(overdue.seconds) s")
+      stop(overdue, .timedOut, "did not finish within \(overdue.seconds) s")
     }
     if peakMemoryMiB() > SuiteOptions.current.memoryLimit, let watch = watches.withLock({ $0.values.first }) {
       stop(watch, .memory, "used more than \(SuiteOptions.current.memoryLimit) MiB of memory")
@@ -85,7 +85,7 @@ package final class Watchdog: Sendable {
       usleep(100_000)
       EventStream.write(.spinning(counts.increased), of: watch.test)
     }
-    EventStream.write(.stopped(Termination(kind: kind, words: reason)), of: watch.test)
+    EventStream.write(.stopped(Termination(kind: kind, reason: reason)), of: watch.test)
     if SuiteOptions.current.trace != nil, kind != .exited {
       // A thread that traps makes Swift print its backtrace and exit. macOS refuses to signal a Dispatch worker thread.
       if pthread_kill(watch.thread, SIGILL) == 0 { sleep(30) }

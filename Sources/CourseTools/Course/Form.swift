@@ -38,7 +38,7 @@ extension Checkout {
   /// The form of the code under test. The reference solution is always in guided form.
   package func form(of lesson: Lesson, from source: CodeSource) -> Form {
     switch source {
-    case .labs, .ownStack: form(of: lesson)
+    case .labs, .allLabs: form(of: lesson)
     case .latest: .open
     case .reference: .guided
     }

@@ -50,7 +50,7 @@ package enum Layout {
     let path = version == .second ? self.path(fromVersion2: path) : path
     let generated = "Sources/CourseTools/Generated"
     let moves = [
-      "\(generated)/stories": StoryFile.recordingFolder, "\(generated)/demo-run.txt": StoryFile.demoTranscript,
+      "\(generated)/stories": ScenarioFile.recordingFolder, "\(generated)/demo-run.txt": ScenarioFile.demoTranscript,
     ]
     guard let (old, new) = moves.first(where: { path == $0.key || path.hasPrefix($0.key + "/") }) else { return path }
     return new + path.dropFirst(old.count)
@@ -65,7 +65,7 @@ package enum Layout {
     case "swift.md": "Notes/guides/\(name)"
     case "departures.md", "glossary.md", "host.md", "journal-format.md", "linearizability.md", "pages.md":
       "Notes/reference/\(name)"
-    case "a-run.txt": StoryFile.demoTranscript
+    case "a-run.txt": ScenarioFile.demoTranscript
     default: path
     }
   }

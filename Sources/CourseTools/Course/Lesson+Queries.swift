@@ -41,7 +41,7 @@ extension Lesson {
     throw CommandError.usage(
       "\(tool.title) covers \(Lesson.all(with: tool).phrase), but not lesson \(number) (\(title.lowercased()))."
         + " To watch its servers, run `swift run lab play \(number)`, or `swift run lab demo \(number) --script FILE`"
-        + " with a scenario from \(StoryFile.folder)")
+        + " with a scenario from \(ScenarioFile.folder)")
   }
 
   /// Fills in the lessons that a help text refers to: `{required}`, or those of a tool, as in `{quiz}`.

@@ -21,7 +21,7 @@ package struct Lesson: Hashable, Sendable {
   /// The sections to read before starting. The handout has the full reading list.
   package let reading: String
   /// The names of its scenarios in teaching order, starting with the problem that it solves.
-  package var storyOrder: [String] = []
+  package var scenarioOrder: [String] = []
   /// The suites of its tests, in the order in which a student gets them to pass.
   var suiteOrder: [String] = []
   /// The first test in which a cluster works, if it needs at most half of the holes.
@@ -121,7 +121,7 @@ package struct Lesson: Hashable, Sendable {
       number: 1, name: "LeaderElection", title: "Leader election",
       teaches: "Terms, votes and timers: at most one leader per term (§5.1, §5.2)",
       reading: "§5 through §5.2, §5.4.1, and Figure 2",
-      storyOrder: ["1-split-vote", "1-even-partition"],
+      scenarioOrder: ["1-split-vote", "1-even-partition"],
       suiteOrder: [
         "Quorums", "Rules", "Electors", "FirstLeader", "Votes", "SplitVotes", "Timers", "NewerTerms", "Reelection",
         "Restarts", "BadNetworks", "LongRuns",
@@ -130,7 +130,7 @@ package struct Lesson: Hashable, Sendable {
       number: 2, name: "LogReplication", title: "Log replication",
       teaches: "Replicating a log, and deciding when an entry is committed (§5.3, §5.4)",
       reading: "§5.3 and §5.4 with Figures 2, 6, 7 and 8, and the paragraph on the no-op entry in §8",
-      storyOrder: [
+      scenarioOrder: [
         "2-late-reply", "2-two-leaders", "2-crash-after-commit", "2-figure-7", "2-figure-8-without-the-rule",
         "2-figure-8", "2-lying-server",
       ],
@@ -142,7 +142,7 @@ package struct Lesson: Hashable, Sendable {
       number: 3, name: "Persistence", title: "Persistence",
       teaches: "The state that a server must save to disk before it replies (Figure 2)",
       reading: "the persistent state in Figure 2, §5.5, and §3.8 of Ongaro's thesis",
-      storyOrder: ["3-torn-write"],
+      scenarioOrder: ["3-torn-write"],
       suiteOrder: [
         "Changes", "Frames", "Replays", "Recoveries", "Formats", "Writes", "Rewriting", "Restarts", "Crashes", "Safety",
         "LongRuns",
@@ -153,7 +153,7 @@ package struct Lesson: Hashable, Sendable {
       number: 4, name: "Snapshots", title: "Snapshots",
       teaches: "Compacting the log so that it does not grow forever (§7)",
       reading: "§7 with Figures 12 and 13",
-      storyOrder: ["3-growing-log", "4-slow-snapshot"],
+      scenarioOrder: ["3-growing-log", "4-slow-snapshot"],
       suiteOrder: [
         "LogCompaction", "SnapshotTriggers", "IncomingSnapshots", "SnapshotStores", "OutgoingSnapshots",
         "SnapshotTransfers", "Compacting", "Installing", "Sending", "CatchingUp", "Restarts", "Safety", "LongRuns",
@@ -166,7 +166,7 @@ package struct Lesson: Hashable, Sendable {
       number: 5, name: "Membership", title: "Membership",
       teaches: "Adding and removing servers while the cluster is running (§6)",
       reading: "all of §6, and §4.1 to §4.3 of Ongaro's thesis",
-      storyOrder: ["4-failed-servers", "5-joint-consensus", "5-replace-server"],
+      scenarioOrder: ["4-failed-servers", "5-joint-consensus", "5-replace-server"],
       suiteOrder: [
         "ConfigurationHistories", "ChangeSteps", "CatchUps", "Stickiness", "Leaderships", "Votes", "Requests",
         "NewServers", "Changes", "RemovedLeaders", "RemovedServers", "WipedServers", "Interruptions", "Restarts",
@@ -178,7 +178,7 @@ package struct Lesson: Hashable, Sendable {
       number: 6, name: "KeyValue", title: "Key-value service",
       teaches: "Client sessions, retries and exactly-once execution (§8)",
       reading: "all of §8, and §6.1 to §6.3 of Ongaro's thesis",
-      storyOrder: ["5-duplicate-command", "6-lost-response"],
+      scenarioOrder: ["5-duplicate-command", "6-lost-response"],
       suiteOrder: [
         "Stores", "SessionTable", "Replicas", "Routes", "Calls", "Requests", "SessionStories", "DeposedLeaders",
         "ClientStories", "Partitions", "Restarts", "ClusterChanges", "OtherServices", "Safety", "LongRuns", "Stalls",
@@ -192,7 +192,7 @@ package struct Lesson: Hashable, Sendable {
       number: 7, name: "Availability", title: "Availability",
       teaches: "PreVote, CheckQuorum and leadership transfer (thesis §3.10, §6.2, §9.6)",
       publication: .thesis, reading: "§3.10, §4.2.1, §4.2.3, §6.2 and §9.6",
-      storyOrder: ["5-disruptive-server", "7-pre-vote", "7-constrained-election", "7-transfer"],
+      scenarioOrder: ["5-disruptive-server", "7-pre-vote", "7-constrained-election", "7-transfer"],
       suiteOrder: [
         "PreCandidacies", "QuorumChecks", "UncommittedSizes", "TransferParts", "Tenures", "PreVotes", "LostQuorums",
         "Transfers", "Successors", "Learners", "Limits", "MixedClusters", "ForcedResets", "HealthyClusters",
@@ -206,7 +206,7 @@ package struct Lesson: Hashable, Sendable {
       number: 8, name: "Reads", title: "Reads",
       teaches: "Linearizable reads that bypass the log (thesis §6.4)",
       publication: .thesis, reading: "§6.4 and §6.4.1",
-      storyOrder: ["6-reads-in-the-log", "8-stale-read", "8-write-and-read", "8-lease", "8-unequal-clocks"],
+      scenarioOrder: ["6-reads-in-the-log", "8-stale-read", "8-write-and-read", "8-lease", "8-unequal-clocks"],
       suiteOrder: [
         "ReadCommands", "Rounds", "LeaseParts", "ForwardedParts", "LeaderReading", "ReadingAnywhere", "Leases",
         "StaleReads", "Safety", "LongRuns", "Detours", "Stalls", "Renewals", "Compositions",
@@ -217,7 +217,7 @@ package struct Lesson: Hashable, Sendable {
       number: 9, name: "QuorumJournal", title: "Quorum journal",
       teaches: "The edit log of HDFS, which has epochs but no elections",
       publication: .hadoop, reading: "the sections Background and Architecture",
-      storyOrder: ["9-takeover", "9-two-recoveries"],
+      scenarioOrder: ["9-takeover", "9-two-recoveries"],
       suiteOrder: [
         "Promises", "Segments", "Acceptors", "Choices", "Epochs", "Writing", "Recoveries", "Reading", "Interruptions",
         "LongRuns",
@@ -230,7 +230,7 @@ package struct Lesson: Hashable, Sendable {
       number: 10, name: "Shards", title: "Shards",
       teaches: "Dividing a store among Raft groups, and moving its shards",
       publication: .spanner, reading: "§2 through §2.2 (optional)",
-      storyOrder: ["10-copy-and-switch", "10-move", "10-interrupted-move"],
+      scenarioOrder: ["10-copy-and-switch", "10-move", "10-interrupted-move"],
       suiteOrder: [
         "Maps", "Contents", "Slots", "Directories", "Owners", "Duplicates", "Versions", "Restarts", "Routers",
         "Clients", "Migrations", "Movers", "Reconfigurations", "Interruptions", "Safety", "LongRuns", "ServerLists",

@@ -55,7 +55,7 @@ package struct Playgrounds: Encodable {
   }
 
   private let presentation: Presentation
-  private let stories: [StoryFile]
+  private let stories: [ScenarioFile]
   private let lessons: [Title]
   /// The WebAssembly module and the lessons that it contains. Stories of other lessons play from their recordings.
   private var module: Data?
@@ -68,7 +68,7 @@ package struct Playgrounds: Encodable {
   /// The page that discusses a single story.
   package var article: Link?
 
-  package init(_ presentation: Presentation, stories: [StoryFile], lessons: [Lesson] = []) {
+  package init(_ presentation: Presentation, stories: [ScenarioFile], lessons: [Lesson] = []) {
     self.presentation = presentation
     self.stories = stories
     self.lessons = lessons.map { Title(number: $0.number, title: $0.title) }

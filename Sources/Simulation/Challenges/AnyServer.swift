@@ -20,7 +20,9 @@ package struct AnyServer: ReplicatedLog {
     membership = server.membership
     marks = server.marks
     next = { event in
-      var (server, answer, effects) = (server, Proposal.refused(leader: nil), [Effect]())
+      var server = server
+      var answer = Proposal.refused(leader: nil)
+      var effects: [Effect] = []
       switch event {
       case .message(let message, let sender): effects = server.receive(message, from: sender)
       case .request(let request, let client): effects = server.receive(request, from: client)

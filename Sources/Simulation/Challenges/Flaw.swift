@@ -27,7 +27,9 @@ package struct Flaw {
   let lesson: Lesson
 
   init(_ name: String, _ server: (some ServerWrapper).Type, in lesson: Lesson) {
-    (self.name, faulty, self.lesson) = (name, server.erased, lesson)
+    self.name = name
+    faulty = server.erased
+    self.lesson = lesson
   }
 
   /// The flaws of the lessons in this build.

@@ -2,7 +2,7 @@
 //
 // Each file such as Lesson1.swift defines a lesson's server type, its additional commands and how they are presented.
 // `LessonServers` selects a lesson by number and returns its playground as an `AnyPlayground`, so callers need not know
-// the server type. `Story` represents an annotated run from Notes/stories, and executes its commands on a playground.
+// the server type. `NarratedScenario` represents an annotated run from Notes/stories, and executes its commands on a playground.
 // The `WebAssembly` folder, which SwiftPM does not build, exports a playground to the browser.
 //
 // Start with Lesson1.swift, then read LessonPlayground.swift.

@@ -21,9 +21,9 @@ package struct Failure: Codable, Equatable, Sendable {
 
   /// The run; nil if the test calls the code directly.
   package var run: Run?
-  /// The test failed on `failing` of `played` seeds.
+  /// The test failed on `failing` of `seedCount` seeds.
   package var failing: Int
-  package var played: Int
+  package var seedCount: Int
   /// The name of the invariant, such as `Election Safety`.
   package let property: String
   package let section: String
@@ -47,19 +47,20 @@ package struct Failure: Codable, Equatable, Sendable {
   /// The parts of the report. They are passed in the event stream, but are not part of this type's encoding.
   package var diagnosis: Diagnosis?
 
-  private enum CodingKeys: CodingKey {
-    case run, failing, played, property, section, category, holes, headline, report, recording, events, check, title
+  private enum CodingKeys: String, CodingKey {
+    case run, failing, property, section, category, holes, headline, report, recording, events, check, title
+    case seedCount = "played"
     case inconclusive, scriptedPeer
   }
 
   package init(
-    run: Run? = nil, failing: Int = 1, played: Int = 1, property: String, section: String, category: Category? = nil,
+    run: Run? = nil, failing: Int = 1, seedCount: Int = 1, property: String, section: String, category: Category? = nil,
     holes: [String] = [],
     headline: String, report: String, recording: String? = nil, events: Int = 0
   ) {
     self.run = run
     self.failing = failing
-    self.played = played
+    self.seedCount = seedCount
     self.property = property
     self.section = section
     self.holes = holes

@@ -138,7 +138,7 @@ extension SuiteEvent: Codable {
     case .began(_, let count, _, _), .simulated(let count, _): [Double(count)]
     case .run(let run): [Double(run.servers)]
     case .failed(let failure):
-      [failure.run?.servers ?? 0, failure.failing, failure.played, failure.events].map { Double($0) }
+      [failure.run?.servers ?? 0, failure.failing, failure.seedCount, failure.events].map { Double($0) }
     case .ended(let seconds): [seconds]
     case .foreignInput, .printed, .timeline, .executed, .spinning, .status, .stopped: []
     }

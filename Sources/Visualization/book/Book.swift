@@ -97,7 +97,7 @@ struct Book {
   private static func substitutes(showing sources: [SourcePage], in checkout: Checkout) -> [String: References.Document]
   {
     var pages = [
-      rulesNote: Rule.page, index: SiteBar.home.address, StoryFile.folder: SiteBar.playground.address,
+      rulesNote: Rule.page, index: SiteBar.home.address, ScenarioFile.folder: SiteBar.playground.address,
       Lesson.challengeFolder: ChallengesPage.name,
     ]
     for source in sources { pages[source.folder] = source.name }

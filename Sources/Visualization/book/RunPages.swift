@@ -13,7 +13,7 @@ struct RunPages {
   }
 
   /// The scenarios that make up the tour.
-  let tour: [StoryFile]
+  let tour: [ScenarioFile]
   private let scenarios: [ScenarioPage]
   private let others: [SitePage]
 
@@ -43,8 +43,8 @@ struct RunPages {
         try lesson.page(of: bug).map { try page($0, "Known bug \(bug.id): a failing run", .run(recording)) }
       }
     }
-    let introductions = try StoryFile.all(in: StoryFile.tourFolder, of: checkout)
-    let isOverview = { (file: StoryFile) in file.path.hasSuffix("/overview.md") }
+    let introductions = try ScenarioFile.all(in: ScenarioFile.tourFolder, of: checkout)
+    let isOverview = { (file: ScenarioFile) in file.path.hasSuffix("/overview.md") }
     tour = introductions.filter { !isOverview($0) }
     var playground = Playgrounds(.playground, stories: files.map(\.file), lessons: lessons)
     // With the tour's seed, the first election has a single candidate.
@@ -69,8 +69,8 @@ struct RunPages {
   }
 
   /// Reads the scenarios in `Notes/stories`, in teaching order.
-  static func readScenarios(in checkout: Checkout) throws -> [(note: Note, file: StoryFile)] {
-    try StoryFile.all(of: checkout).map { (Note(path: $0.path, text: $0.readableText), $0) }
+  static func readScenarios(in checkout: Checkout) throws -> [(note: Note, file: ScenarioFile)] {
+    try ScenarioFile.all(of: checkout).map { (Note(path: $0.path, text: $0.readableText), $0) }
   }
 
   var pages: [SitePage] { scenarios.map(\.page) + others }

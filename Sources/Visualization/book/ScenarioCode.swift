@@ -8,7 +8,7 @@ struct ScenarioCode {
     let name: String
     /// The line on which the function starts.
     let line: Int
-    let scenario: StoryFile
+    let scenario: ScenarioFile
     /// Lower for a better example.
     fileprivate let rank: (Int, Int)
   }
@@ -25,7 +25,7 @@ struct ScenarioCode {
   /// Reads the code of the scenarios whose solutions are all in the checkout.
   init(in checkout: Checkout, references: References) throws {
     let sources = TokenizedFiles(in: checkout)
-    for scenario in try StoryFile.all(of: checkout) where checkout.exists(StoryFile.codePath(of: scenario.path)) {
+    for scenario in try ScenarioFile.all(of: checkout) where checkout.exists(ScenarioFile.codePath(of: scenario.path)) {
       guard var listing = scenario.code(in: checkout, sources) else {
         outdated.append(scenario.path)
         continue
@@ -42,7 +42,7 @@ struct ScenarioCode {
   }
 
   /// Prefers a scenario of the function's own lesson, which reveals no later solution, then one that names it often.
-  private mutating func add(_ function: CodeListing.Function, of scenario: StoryFile) {
+  private mutating func add(_ function: CodeListing.Function, of scenario: ScenarioFile) {
     let rank = (scenario.lesson, -scenario.text.byteRanges(of: "<!-- code: \(function.name) -->").count)
     if let best = appearances[function.path]?[function.line], best.rank <= rank { return }
     appearances[function.path, default: [:]][function.line] = Appearance(

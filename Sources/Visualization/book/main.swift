@@ -29,7 +29,7 @@ Program(name: "lab", help: help).run { commandLine, terminal in
   }
   let folder = arguments.operands.first ?? ".build/lab/book"
   let book = try Book(of: context.checkout, repository: Repository(in: ProcessInfo.processInfo.environment))
-  let scenarios = try StoryFile.all(of: context.checkout, skip: { terminal.printStatus($0) })
+  let scenarios = try ScenarioFile.all(of: context.checkout, skip: { terminal.printStatus($0) })
   for scenario in scenarios where scenario.recording == nil {
     terminal.printStatus(
       "\(scenario.path) has no up-to-date recording. Notes/reference/pages.md explains how to add one.")
@@ -39,7 +39,7 @@ Program(name: "lab", help: help).run { commandLine, terminal in
       """
       \(counted(book.scenarioCode.outdated.count, "scenario")) will not show any code, because a solution or a \
       recording has changed. To fix that, run:
-        \(StoryFile.codeCommand)
+        \(ScenarioFile.codeCommand)
       """)
   }
   let servers = arguments.has("--recorded") ? nil : try LiveServers(in: context.checkout, terminal: terminal)

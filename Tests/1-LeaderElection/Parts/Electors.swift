@@ -101,7 +101,7 @@ struct Electors {
     lab.inspect {
       var elector = elector(term: 4, vote: 2)
       let last = LogPosition(term: 3, index: 7)
-      for term in noted([5, 6] as [Term]) {
+      for term in tracked([5, 6] as [Term]) {
         let effects = collectEffects { elector.startElection(in: threeVotersAndLearner, last: last, into: &$0) }
         try expectTimers(effects, "S1 started an election", election: armedForElection)
         let check: Check =
@@ -213,7 +213,7 @@ struct Electors {
   func observes() {
     lab.inspect {
       var elector = leader()
-      for term in noted([0, 1] as [Term]) {
+      for term in tracked([0, 1] as [Term]) {
         let effects = collectEffects { elector.observe(term, into: &$0) }
         try require(
           elector.isLeader, .progress(.roles),
@@ -271,7 +271,7 @@ struct Electors {
         (2, voterLast, false, "S1 has already voted for S3"),
         (3, voterLast, true, "S1 has already voted for the same candidate"),
       ]
-      for (candidate, last, granted, reason) in noted(cases) {
+      for (candidate, last, granted, reason) in tracked(cases) {
         let effects = collectEffects {
           elector.receiveRequestVote(RequestVote(term: 2, last: last), from: candidate, last: voterLast, into: &$0)
         }
@@ -301,7 +301,7 @@ struct Electors {
   /// Checks that a candidate refuses requests from its own term and an earlier one, and leaves its timers unchanged.
   private func expectCandidateRefusesVotes() throws {
     var candidate = candidate(in: threeVotersAndLearner, after: 2)
-    for term in noted([3, 2] as [Term]) {
+    for term in tracked([3, 2] as [Term]) {
       let request = RequestVote(term: term, last: .origin)
       let effects = collectEffects { candidate.receiveRequestVote(request, from: 2, last: .origin, into: &$0) }
       let context = "A candidate in term 3 received a RequestVote from term \(term)"
@@ -326,7 +326,7 @@ struct Electors {
     lab.inspect {
       let fiveVoters = Configuration(voters: [1, 2, 3, 4, 5])
       var elector = candidate(in: fiveVoters)
-      for (voter, isDecisive) in noted([(2, false), (3, true), (4, false), (5, false)] as [(ServerID, Bool)]) {
+      for (voter, isDecisive) in tracked([(2, false), (3, true), (4, false), (5, false)] as [(ServerID, Bool)]) {
         let effects = collectEffects {
           elector.receiveRequestVoteReply(
             RequestVote.Reply(term: 1, granted: true), from: voter, in: fiveVoters, into: &$0)
@@ -351,7 +351,7 @@ struct Electors {
     lab.inspect {
       var elector = elector(term: 3)
       let cases: [(leader: ServerID, term: Term, isFollowed: Bool)] = [(2, 3, true), (2, 3, true), (3, 2, false)]
-      for (leader, term, isFollowed) in noted(cases) {
+      for (leader, term, isFollowed) in tracked(cases) {
         var didFollow = false
         let effects = collectEffects { didFollow = elector.follow(leader, in: term, into: &$0) }
         try require(

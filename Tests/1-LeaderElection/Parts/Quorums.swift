@@ -14,9 +14,9 @@ struct Quorums {
   func majority() {
     lab.inspect {
       let cases: [(servers: Int, quorumSize: Int)] = [(1, 1), (2, 2), (3, 2), (4, 3), (5, 3), (6, 4), (7, 4), (8, 5)]
-      for (servers, quorumSize) in noted(cases) {
+      for (servers, quorumSize) in tracked(cases) {
         let configuration = Configuration(voters: ServerSet(first: servers))
-        for count in noted(0...servers) {
+        for count in tracked(0...servers) {
           let isQuorum = configuration.hasQuorum(ServerSet(first: count))
           try require(
             isQuorum == (count >= quorumSize), isQuorum ? .safety(.majority) : .progress(.majority),
@@ -64,7 +64,7 @@ struct Quorums {
   @Test("§6: a quorum is a majority of every set in `groups`, which must not be empty", .graded("§6"))
   func groups() {
     lab.inspect {
-      for (groups, servers, isQuorum) in noted(Self.groupCases) {
+      for (groups, servers, isQuorum) in tracked(Self.groupCases) {
         let configuration = Configuration(groups: groups)
         try require(
           configuration.hasQuorum(servers) == isQuorum, isQuorum ? .progress(.majority) : .safety(.majority),

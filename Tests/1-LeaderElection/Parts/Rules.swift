@@ -48,7 +48,7 @@ struct Rules {
 
   /// Delivers a RequestVote reply from each of the voters.
   private func deliverReplies(to election: inout Election, from voters: [ServerID], term: Term, granted: Bool = true) {
-    for voter in noted(voters) {
+    for voter in tracked(voters) {
       election.receiveRequestVoteReply(RequestVote.Reply(term: term, granted: granted), from: voter, in: fiveVoters)
     }
   }
@@ -58,7 +58,7 @@ struct Rules {
   func newerTerm() {
     lab.inspect {
       var election = server(1, term: 3, vote: 2)
-      for term in noted([0, 2, 3] as [Term]) {
+      for term in tracked([0, 2, 3] as [Term]) {
         election.observe(term)
         let check: Check =
           if election.term == 3 {
@@ -91,7 +91,7 @@ struct Rules {
   func starts() {
     lab.inspect {
       var election = server(3, term: 4, vote: 2)
-      for term in noted([5, 6] as [Term]) {
+      for term in tracked([5, 6] as [Term]) {
         election.start(in: fiveVoters)
         try require(
           election.term == term, election.term < term ? .progress(.roles) : .convention(.roles),
@@ -120,9 +120,9 @@ struct Rules {
   @Test("Figure 2, All Servers: a higher term makes any server a follower with no known leader", .graded("§5.1"))
   func stepsDown() {
     lab.inspect {
-      for (role, original) in noted([("candidate", candidate()), ("leader", leader())]) {
+      for (role, original) in tracked([("candidate", candidate()), ("leader", leader())]) {
         var election = original
-        for term in noted([0, 1] as [Term]) {
+        for term in tracked([0, 1] as [Term]) {
           election.observe(term)
           try require(
             election == original,
@@ -215,7 +215,7 @@ struct Rules {
         (LogPosition(term: 2, index: 5), true), (LogPosition(term: 2, index: 6), true),
         (LogPosition(term: 3, index: 1), true),
       ]
-      for (candidateLast, isGranted) in noted(cases) {
+      for (candidateLast, isGranted) in tracked(cases) {
         var election = server(1)
         let voterLast = LogPosition(term: 2, index: 5)
         let reply = deliverRequest(to: &election, from: 2, term: 4, candidateLast: candidateLast, voterLast: voterLast)
@@ -303,7 +303,7 @@ struct Rules {
       (Configuration(voters: [2, 3, 4]), [2, 3]),
       (Configuration(voters: [2]), [2]),
     ]
-    for (configuration, voters) in noted(cases) {
+    for (configuration, voters) in tracked(cases) {
       var election = server(1)
       election.start(in: configuration)
       for voteCount in 0...voters.count {

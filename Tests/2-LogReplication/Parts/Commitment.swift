@@ -25,7 +25,7 @@ struct Commitment {
       by: 1, in: leaderTerm, to: followers, after: log.last, settings: ReplicationSettings())
     replication.sendHeartbeats(from: log, into: &effects)
 
-    for (number, (id, index)) in noted(zip(followers, matchIndexes).enumerated()) {
+    for (number, (id, index)) in tracked(zip(followers, matchIndexes).enumerated()) {
       // Handle the reply with a copy of the log, so that only the `commitIndex` call below determines the result.
       var logCopy = Log(entries(logTerms))
       replication.receive(
@@ -80,7 +80,7 @@ struct Commitment {
     "§5.4.2: a leader commits an entry from its own term once a majority stores it", .graded("§5.3, §5.4.2"))
   func majority() {
     lab.inspect {
-      for (terms, term, matchIndexes, expected, summary) in noted(Self.cases) {
+      for (terms, term, matchIndexes, expected, summary) in tracked(Self.cases) {
         let index = commitIndex(logTerms: terms, leaderTerm: term, matchIndexes: matchIndexes)
         try require(
           index == expected, index > expected ? .safety(.leaderCompleteness) : .progress(.replication),
@@ -90,7 +90,7 @@ struct Commitment {
           """)
       }
 
-      for (configuration, matchIndexes, expected) in noted(Self.configurations) {
+      for (configuration, matchIndexes, expected) in tracked(Self.configurations) {
         let index = commitIndex(logTerms: [1, 1, 1], leaderTerm: 1, matchIndexes: matchIndexes, in: configuration)
         try require(
           index == expected, index > expected ? .safety(.leaderCompleteness) : .progress(.replication),
@@ -102,7 +102,7 @@ struct Commitment {
       }
 
       // Committing an entry that every server stores is safe (§5.4.2), so these cases come last.
-      for (term, matchIndex) in noted([(2, 2), (3, 3)] as [(Term, Index)]) {
+      for (term, matchIndex) in tracked([(2, 2), (3, 3)] as [(Term, Index)]) {
         let index = commitIndex(logTerms: [1, 1, 2], leaderTerm: term, matchIndexes: [matchIndex, matchIndex])
         try require(
           index == 0, index > matchIndex ? .safety(.leaderCompleteness) : .convention(.leaderCompleteness),

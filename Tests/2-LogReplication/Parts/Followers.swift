@@ -147,7 +147,7 @@ struct Followers {
       committedLog.setUpCommitIndex(4)
       var leader = Leader(committedLog, after: at(1, 2), settings, nextNumber: 7)
       // Requests 7 and 8 carry entries, and request 9 is a heartbeat.
-      for number in noted([7, 8, 9] as [RequestNumber]) {
+      for number in tracked([7, 8, 9] as [RequestNumber]) {
         let request = number == 9 ? leader.heartbeat() : leader.send()
         try require(
           request?.term == 3, request == nil ? .progress(.replication) : .progress(.currentTerm),
@@ -263,14 +263,14 @@ struct Followers {
         "The follower reported a match through index 9, but the leader's log ends at 5")
 
       let replies: [AppendEntries.Reply.Outcome] = [.matched(through: 5), .conflict(at: at(2, 5), hint: at(1, 1))]
-      for reply in noted(replies) {
-        for number in noted([5, 9] as [RequestNumber]) {
+      for reply in tracked(replies) {
+        for number in tracked([5, 9] as [RequestNumber]) {
           leader.receive(reply, replyingTo: number)
           try expectProgress(
             leader, matchIndex: 0, nextIndex: 6,
             "\"\(reply)\" arrived in reply to request \(number), which was never sent")
         }
-        for number in noted([0, 3] as [RequestNumber]) {
+        for number in tracked([0, 3] as [RequestNumber]) {
           leader.receive(reply, replyingTo: number)
           try expectProgress(
             leader, matchIndex: 0, nextIndex: 6,
@@ -388,7 +388,7 @@ struct Followers {
         "The follower acknowledged index 5, then reported it missing in reply to a later request")
       try expectRequest(leader.send(), carries: [], after: .origin, "A probe is due after the follower lost its disk")
 
-      for number in noted([0, 1, 2, 3] as [RequestNumber]) {
+      for number in tracked([0, 1, 2, 3] as [RequestNumber]) {
         leader.receive(.matched(through: 5), replyingTo: number)
         leader.receive(.conflict(at: at(1, 2), hint: .origin), replyingTo: number)
         try expectProgress(

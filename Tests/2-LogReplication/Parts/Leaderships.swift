@@ -225,7 +225,7 @@ struct Leaderships {
     lab.inspect {
       var (replication, log) = leaderAwaitingReplies()
       let original = replication
-      for (follower, term) in noted([(2, 1), (2, 3), (9, 2), (1, 2)] as [(ServerID, Term)]) {
+      for (follower, term) in tracked([(2, 1), (2, 3), (9, 2), (1, 2)] as [(ServerID, Term)]) {
         let effects = acknowledge(through: 4, from: follower, request: 0, term: term, &replication, &log)
         let context =
           "S1 is the leader of term 2, with followers S2 to S5, and received a reply from \(follower) with term \(term)"

@@ -16,7 +16,7 @@ struct Logs {
     let advice = "Compare the log's term at the position's index, if it has one, with the position's term."
     lab.inspect {
       let log = Log(entries([1, 1, 2]))
-      for position in noted([LogPosition.origin, at(1, 1), at(1, 2), at(2, 3)]) {
+      for position in tracked([LogPosition.origin, at(1, 1), at(1, 2), at(2, 3)]) {
         try require(
           log.contains(position), .progress(.logMatching),
           "Expected contains(\(position)) to return true for a log with terms [1, 1, 2], but it returned false.",
@@ -26,7 +26,7 @@ struct Logs {
       try require(
         !Log().contains(at(1, 1)), .safety(.logMatching),
         "Expected contains(1.1) to return false for an empty log, but it returned true.", advice: advice)
-      for position in noted([at(2, 1), at(1, 3), at(2, 4), at(0, 1), at(1, 0), at(1, Index(.max))]) {
+      for position in tracked([at(2, 1), at(1, 3), at(2, 4), at(0, 1), at(1, 0), at(1, Index(.max))]) {
         // Only the origin has term 0 or index 0, so no leader sends a position in which just one of them is 0.
         let isWellFormed = (position.term == 0) == (position.index == 0)
         try require(
@@ -40,7 +40,7 @@ struct Logs {
 
       let compacted = Log(entries([2, 3], after: 4), after: at(2, 4))
       // The base is committed, so no current leader has another term at its index.
-      for (position, isContained) in noted([(at(2, 4), true), (at(3, 6), true), (at(1, 4), false)]) {
+      for (position, isContained) in tracked([(at(2, 4), true), (at(3, 6), true), (at(1, 4), false)]) {
         try require(
           compacted.contains(position) == isContained,
           isContained ? .progress(.logMatching) : .convention(.logMatching),
@@ -73,7 +73,7 @@ struct Logs {
   @Test("§5.3, end: highestShared excludes entries with a higher term or index", .graded("§5.3, end"))
   func hints() {
     lab.inspect {
-      for (terms, otherPosition, sharedIndex) in noted(Self.hintCases) {
+      for (terms, otherPosition, sharedIndex) in tracked(Self.hintCases) {
         let hint = Log(entries(terms)).highestShared(withLogThatHolds: otherPosition)
         let expected = at(sharedIndex == 0 ? 0 : terms[Int(sharedIndex.number) - 1], sharedIndex)
         try require(
@@ -86,7 +86,7 @@ struct Logs {
 
       let compacted = Log(entries([4, 5], after: 4), after: at(2, 4))
       let compactedCases = [(at(3, 6), at(2, 4)), (at(4, 6), at(4, 5)), (at(1, 2), at(2, 4)), (at(9, 4), at(2, 4))]
-      for (otherPosition, expected) in noted(compactedCases) {
+      for (otherPosition, expected) in tracked(compactedCases) {
         let hint = compacted.highestShared(withLogThatHolds: otherPosition)
         try require(
           hint == expected, .convention(.followerProgress),
@@ -118,7 +118,7 @@ struct Logs {
     lab.inspect {
       // This is thrown last, so that it cannot hide a safety violation in a later case.
       var conventionViolation: Violation?
-      for (terms, newTerms, index, expectedTerms, summary) in noted(Self.storeCases) {
+      for (terms, newTerms, index, expectedTerms, summary) in tracked(Self.storeCases) {
         var log = Log(entries(terms))
         let previous = at(log.term(at: index) ?? 0, index)
         log.store(entries(newTerms, after: index), after: previous)
@@ -171,7 +171,7 @@ struct Logs {
         (3, ReplicationSettings.Batch(entries: 9, bytes: 1), 1),
         (2, ReplicationSettings.Batch(entries: 1, bytes: 10_000), 1),
       ]
-      for (index, limit, count) in noted(cases) {
+      for (index, limit, count) in tracked(cases) {
         let batch = log.entries(after: index, limit: limit)
         let remaining = log.entries[Int(index.number)...]
         let expected = Array(remaining.prefix(count))
@@ -202,7 +202,7 @@ struct Logs {
       let steps: [(through: Index, applied: [Index], commitIndex: Index)] = [
         (0, [], 0), (2, [1, 2], 2), (1, [], 2), (2, [], 2), (3, [3], 3), (9, [4], 4), (9, [], 4),
       ]
-      for (index, indexes, commitIndex) in noted(steps) {
+      for (index, indexes, commitIndex) in tracked(steps) {
         var effects = Effects()
         let oldCommitIndex = log.commitIndex
         log.commit(through: index, into: &effects)
@@ -240,7 +240,7 @@ struct Logs {
       let cases: [(initialCommitIndex: Index, commitIndex: Index, applied: [Index])] = [
         (0, 4, [5, 6]), (4, 4, [5, 6]), (5, 5, [6]),
       ]
-      for (initialCommitIndex, commitIndex, applied) in noted(cases) {
+      for (initialCommitIndex, commitIndex, applied) in tracked(cases) {
         var log = Log(entries([2, 3], after: 4), after: at(2, 4), commitIndex: initialCommitIndex)
         let context = "A log was created with base 2.4, terms [2, 3] and commitIndex \(initialCommitIndex)"
         try require(
@@ -294,7 +294,7 @@ struct Logs {
     .graded("Figure 2, AppendEntries 2 to 5"))
   func receives() {
     lab.inspect {
-      for (previous, newTerms, leaderCommit, outcome, terms, commitIndex, summary) in noted(Self.receiveCases) {
+      for (previous, newTerms, leaderCommit, outcome, terms, commitIndex, summary) in tracked(Self.receiveCases) {
         var log = Log(entries([1, 1, 2, 2]))
         log.setUpCommitIndex(1)
         var effects = Effects()

@@ -31,7 +31,7 @@ struct Changes {
   @Test("Two logs match up to the last index at which their terms are equal", .graded("§5.3"))
   func agreement() {
     lab.inspect {
-      for (saved, current, expected) in noted(Self.logs) {
+      for (saved, current, expected) in tracked(Self.logs) {
         let index = TermRuns(of: entries(saved)).agreement(with: entries(current))
         try require(
           index == expected, classify(matchingIndex: index, expected: expected, lastIndex: current.count),
@@ -50,7 +50,7 @@ struct Changes {
   @Test("The last matching index is also correct for logs that start after a snapshot", .graded("§7, Log Matching"))
   func agreementAfterSnapshot() {
     lab.inspect {
-      for (saved, current, expected) in noted(Self.compactedLogs) {
+      for (saved, current, expected) in tracked(Self.compactedLogs) {
         let runs = TermRuns(of: entries(saved, after: 3), after: at(2, 3))
         let index = runs.agreement(with: entries(current, after: 3))
         try require(
@@ -80,7 +80,7 @@ struct Changes {
           got \(matchingIndex).
           """,
           advice: comparisonAdvice)
-        for (index, term) in noted(zip(Index(4)..., terms)) {
+        for (index, term) in tracked(zip(Index(4)..., terms)) {
           try require(
             runs.term(at: index) == term, .safety(.persistBeforeReply),
             """
@@ -174,7 +174,7 @@ struct Changes {
   @Test("An event produces one record per change, in a crash-safe order", .graded("Figure 2"))
   func records() {
     lab.inspect {
-      for (context, oldState, newState, expected) in noted(Self.changes) {
+      for (context, oldState, newState, expected) in tracked(Self.changes) {
         var saved = SavedState(oldState)
         let records = saved.records(for: newState)
         try expect(records, toBe: expected, context)
@@ -200,7 +200,7 @@ struct Changes {
         (Self.state(term: 2, vote: 3, log: [1, 2, 2, 2]), [.entries([2], after: 3)]),
         (Self.state(term: 3, vote: nil, log: [1, 2]), [.term(3, vote: nil), .truncate(after: 2)]),
       ]
-      for (state, expected) in noted(steps) {
+      for (state, expected) in tracked(steps) {
         let records = saved.records(for: state)
         try expect(records, toBe: expected, "The state changes to \(state)")
       }

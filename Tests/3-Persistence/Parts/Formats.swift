@@ -95,7 +95,7 @@ struct Formats {
     .graded("Notes/reference/journal-format.md"))
   func written() {
     lab.inspect {
-      for sample in noted(Self.samples) {
+      for sample in tracked(Self.samples) {
         try expectBytes(
           try journalBytes(sample.records), toMatch: sample, "`append` received \(sample.name), one record per call")
 
@@ -118,7 +118,7 @@ struct Formats {
     let appendKind: UInt8 = 2
     let snapshotKind: UInt8 = 4
     lab.inspect {
-      for sample in noted(Self.samples) {
+      for sample in tracked(Self.samples) {
         let scan = Scan(sample.bytes)
         // The first frame follows the 8-byte signature.
         var offset = 8
@@ -128,7 +128,7 @@ struct Formats {
             (try? Record(decoding: withTrailingByte[...])) == nil || payload.first == snapshotKind,
             .convention(.recovery),
             "Expected an error for a record of kind \(payload.first ?? 0) with a trailing byte, but it was decoded.")
-          for length in noted(0..<payload.count) where payload.first != snapshotKind && payload.first != appendKind {
+          for length in tracked(0..<payload.count) where payload.first != snapshotKind && payload.first != appendKind {
             try require(
               (try? Record(decoding: payload.prefix(length))) == nil, .convention(.recovery),
               "Expected an error for a \(payload.count)-byte record truncated to \(length) bytes, but it was decoded.")
@@ -144,7 +144,7 @@ struct Formats {
       let invalidVote: [UInt8] = [1] + Array(repeating: 0, count: 8) + [65]
       let unknownRecordKind: [UInt8] = [5] + Array(repeating: 0, count: 8)
       let unknownEntryKind: [UInt8] = [2] + Array(repeating: 0, count: 16) + [3]
-      for bytes in noted([oversizedCommand, invalidVote, unknownRecordKind, unknownEntryKind, []]) {
+      for bytes in tracked([oversizedCommand, invalidVote, unknownRecordKind, unknownEntryKind, []]) {
         try require(
           (try? Record(decoding: bytes[...])) == nil, .convention(.recovery),
           "Expected an error for the invalid record \(bytes), but it was decoded.")
@@ -157,7 +157,7 @@ struct Formats {
     .graded("Notes/reference/journal-format.md"))
   func read() {
     lab.inspect {
-      for sample in noted(Self.samples) {
+      for sample in tracked(Self.samples) {
         let state = try Recovery(of: sample.bytes).state
         try expectState(
           state, toBe: sample.state, "After reading a journal with \(sample.name)", else: .convention(.recovery))

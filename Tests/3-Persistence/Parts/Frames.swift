@@ -54,7 +54,7 @@ struct Frames {
       let bytes = try intactJournal(sampleRecords)
       let offsets = try sampleFrameOffsets()
       let scan = Scan(bytes)
-      for (record, offset) in noted(zip(sampleRecords, offsets)) {
+      for (record, offset) in tracked(zip(sampleRecords, offsets)) {
         let payload = try scan.frame(at: offset)
         let decoded = try payload.map { try Record(decoding: $0) }
         try require(
@@ -77,8 +77,8 @@ struct Frames {
   func tornFrame() {
     lab.inspect {
       let intactBytes = try intactJournal([.term(1, vote: 2)])
-      for length in noted(8..<intactBytes.count) {
-        for zeroCount in noted([0, 1, 30]) {
+      for length in tracked(8..<intactBytes.count) {
+        for zeroCount in tracked([0, 1, 30]) {
           let bytes = Array(intactBytes.prefix(length)) + Array(repeating: 0, count: zeroCount)
           let payload: ArraySlice<UInt8>?
           do {
@@ -118,7 +118,7 @@ struct Frames {
       let intactPayload = try Scan(intactBytes).frame(at: secondFrameOffset)
       // This is thrown last, so that it cannot hide a safety violation in a later case.
       var conventionViolation: Violation?
-      for bit in noted((8 * secondFrameOffset)..<(8 * intactBytes.count)) {
+      for bit in tracked((8 * secondFrameOffset)..<(8 * intactBytes.count)) {
         var bytes = intactBytes
         bytes[bit / 8] ^= 1 << UInt8(bit % 8)
         do {

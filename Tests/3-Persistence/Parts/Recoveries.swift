@@ -16,7 +16,7 @@ struct Recoveries {
   @Test("Recovery returns the state that was written", .graded("Figure 2, Persistent state"))
   func roundTrip() {
     lab.inspect {
-      for recordCount in noted(0...sampleRecords.count) {
+      for recordCount in tracked(0...sampleRecords.count) {
         let bytes = try intactJournal(Array(sampleRecords.prefix(recordCount)))
         let recovery = try Recovery(of: bytes)
         try expectState(
@@ -47,9 +47,9 @@ struct Recoveries {
     lab.inspect {
       let intactBytes = try intactJournal(sampleRecords)
       let frameOffsets = try sampleFrameOffsets()
-      for length in noted(0...intactBytes.count) {
+      for length in tracked(0...intactBytes.count) {
         let completeRecords = frameOffsets.lastIndex { $0 <= length } ?? 0
-        for zeroCount in noted([0, 1, 9, 100]) {
+        for zeroCount in tracked([0, 1, 9, 100]) {
           let bytes = Array(intactBytes.prefix(length)) + Array(repeating: 0, count: zeroCount)
           let context =
             "A \(intactBytes.count)-byte journal was truncated to \(length) bytes and zero-padded to \(bytes.count)"
@@ -98,7 +98,7 @@ struct Recoveries {
       let frameOffsets = try sampleFrameOffsets()
       // This is thrown last, so that it cannot hide a safety violation in a later case.
       var conventionViolation: Violation?
-      for bit in noted(0..<(8 * intactBytes.count)) {
+      for bit in tracked(0..<(8 * intactBytes.count)) {
         var bytes = intactBytes
         bytes[bit / 8] ^= 1 << UInt8(bit % 8)
         do {
@@ -132,10 +132,10 @@ struct Recoveries {
       let intactBytes = try intactJournal(sampleRecords)
       let frameOffsets = try sampleFrameOffsets()
       var conventionViolation: Violation?
-      for (frameStart, frameEnd) in noted(zip(frameOffsets, frameOffsets.dropFirst())) {
+      for (frameStart, frameEnd) in tracked(zip(frameOffsets, frameOffsets.dropFirst())) {
         // Zero the length checksum, the record checksum or the whole frame, except at the end of the file.
         let ranges = [frameStart + 4..<frameStart + 8, frameEnd - 4..<frameEnd, frameStart..<frameEnd]
-        for zeroedRange in noted(ranges) where zeroedRange.upperBound < intactBytes.count {
+        for zeroedRange in tracked(ranges) where zeroedRange.upperBound < intactBytes.count {
           var bytes = intactBytes
           for byte in zeroedRange { bytes[byte] = 0 }
           let errorOffset: Int?
@@ -169,7 +169,7 @@ struct Recoveries {
       let invalidRecords: [Record] = [
         .term(2, vote: nil), .term(3, vote: 5), .entries([3], after: 5), .entries([4], after: 4), .truncate(after: 5),
       ]
-      for record in noted(invalidRecords) {
+      for record in tracked(invalidRecords) {
         let bytes = try intactJournal(sampleRecords + [record, .term(9, vote: nil)])
         do {
           _ = try Recovery(of: bytes)
@@ -201,7 +201,7 @@ struct Recoveries {
       let withoutSecondFrame = Array(threeFrames[..<(8 + frameSize)] + threeFrames[(8 + 2 * frameSize)...])
       let withFramesRepeated = intactBytes + intactBytes[8...]
       let withoutFirstFrame = Array(intactBytes[..<8]) + intactBytes[secondFrameOffset...]
-      for bytes in noted([withoutSecondFrame, withFramesRepeated, withoutFirstFrame]) {
+      for bytes in tracked([withoutSecondFrame, withFramesRepeated, withoutFirstFrame]) {
         try require(
           (try? Recovery(of: bytes)) == nil, .convention(.recovery),
           "Expected an error for a frame that was moved to another offset, but the journal was accepted.")
@@ -212,7 +212,7 @@ struct Recoveries {
   @Test("A file without the current signature is rejected", .graded("Notes/reference/journal-format.md"))
   func otherFile() {
     lab.inspect {
-      for text in noted(["RaftLab1", "RaftLab3 and more", "#!/bin/sh", "Hello", "Raft"]) {
+      for text in tracked(["RaftLab1", "RaftLab3 and more", "#!/bin/sh", "Hello", "Raft"]) {
         // "Raft" is a prefix of the signature, "RaftLab2", so that file is a torn journal.
         guard text != "Raft" else {
           let recovery = try Recovery(of: Array(text.utf8))

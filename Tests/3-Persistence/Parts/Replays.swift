@@ -17,7 +17,7 @@ struct Replays {
   func changes() {
     lab.inspect {
       var replayed = PersistentState()
-      for (count, record) in noted(zip(1..., sampleRecords)) {
+      for (count, record) in tracked(zip(1..., sampleRecords)) {
         try replayed.replay(record)
         try expectState(replayed, toBe: sampleState(after: count), "After replaying \"\(record)\"")
       }
@@ -57,7 +57,7 @@ struct Replays {
   @Test("A record that no correct server could have written is rejected", .graded("Figure 2, Persistent state"))
   func refuses() {
     lab.inspect {
-      for record in noted(Self.validRecords) {
+      for record in tracked(Self.validRecords) {
         var state = sampleState(after: sampleRecords.count)
         do {
           try state.replay(record)
@@ -68,7 +68,7 @@ struct Replays {
         }
       }
 
-      for (reason, record) in noted(Self.invalidRecords) {
+      for (reason, record) in tracked(Self.invalidRecords) {
         var state = sampleState(after: sampleRecords.count)
         try require(
           (try? state.replay(record)) == nil, .convention(.recovery),
@@ -112,7 +112,7 @@ struct Replays {
         ([.snapshot(snapshot), .entries([1], after: 3)], "entries with a lower term than the snapshot's"),
         ([.snapshot(snapshot), .truncate(after: 2)], "a truncation to an index inside the snapshot"),
       ]
-      for (records, description) in noted(cases) {
+      for (records, description) in tracked(cases) {
         var state = PersistentState(term: 3)
         try require(
           (try? records.forEach { try state.replay($0) }) == nil, .convention(.recovery),
@@ -120,7 +120,7 @@ struct Replays {
       }
 
       // These are the lowest and the highest valid index.
-      for index in noted([1, Index(1 << 62 - 1)]) {
+      for index in tracked([1, Index(1 << 62 - 1)]) {
         var state = PersistentState(term: 3)
         try require(
           (try? state.replay(snapshotRecord(through: at(3, index)))) != nil, .progress(.recovery),

@@ -51,7 +51,7 @@ struct Rewriting {
   func crashes() {
     lab.inspect {
       let oldState = sampleState(after: sampleRecords.count)
-      for seed in noted(UInt64(0)..<360) {
+      for seed in tracked(UInt64(0)..<360) {
         var random = Random(seed: seed)
         var (disk, journal) = try makeDisk(holding: oldState)
         // A crash may leave the last write incomplete, lose any subset of the unsynced writes, or both.
@@ -100,7 +100,7 @@ struct Rewriting {
         (recompactedState, "The log was compacted again", 1...5),
       ]
 
-      for (state, context, allowedWrites) in noted(steps) {
+      for (state, context, allowedWrites) in tracked(steps) {
         // Simulate an event in which the inner server changes its state and returns one effect.
         let (_, effects) = server.handle { inner in
           inner.persistent = state

@@ -20,7 +20,7 @@ extension Writes {
       try cluster.start(2)
 
       // S2 saves a vote in term 9, which is a much shorter record.
-      try cluster.inject(cluster.request(of: 9, last: at(9, 9)), from: 1, to: 2)
+      try cluster.inject(cluster.voteRequest(term: 9, last: at(9, 9)), from: 1, to: 2)
       try cluster.restart(2)
       try require(
         cluster.term(2) == 9, .safety(.monotonicTerms),
@@ -110,7 +110,7 @@ extension Writes {
       var (server, _) = try Server.boot(
         1, in: Configuration(voters: [1, 2, 3]), settings: Settings(), from: DiskImage())
       var disk = MemoryDisk()
-      for (term, event) in noted(zip(Term(1).number..., Self.events)) {
+      for (term, event) in tracked(zip(Term(1).number..., Self.events)) {
         let effects = event.handle(&server)
         // Canceling a timer early is harmless. `Safety/laterLabs` checks the order of the other effects.
         try require(

@@ -18,10 +18,10 @@ struct IncomingSnapshots {
   @Test("Chunks that arrive in order are assembled into the snapshot", .graded("Figure 13 (2–4)"))
   func inOrder() {
     lab.inspect {
-      for size in noted([1, 7, 50, 99, 100, 200]) {
+      for size in tracked([1, 7, 50, 99, 100, 200]) {
         let original = snapshot(data)
         var incoming = IncomingSnapshot()
-        for start in noted(stride(from: 0, to: 100, by: size)) {
+        for start in tracked(stride(from: 0, to: 100, by: size)) {
           let end = min(100, start + size)
           let result = incoming.receive(chunk(start..<end, of: original))
           try require(
@@ -92,7 +92,7 @@ struct IncomingSnapshots {
         ),
       ]
 
-      for (name, unrelated) in noted(unrelatedChunks) {
+      for (name, unrelated) in tracked(unrelatedChunks) {
         var incoming = IncomingSnapshot()
         _ = incoming.receive(chunk(0..<60, of: original))
         _ = incoming.receive(unrelated)

@@ -14,7 +14,7 @@ struct LogCompaction {
   @Test("Compaction keeps later entries at their original indexes", .graded("§7, Figure 12"))
   func keepsTheRest() {
     lab.inspect {
-      for (index, keptCount) in noted(zip(Index(1)...4, [4, 3, 2, 1])) {
+      for (index, keptCount) in tracked(zip(Index(1)...4, [4, 3, 2, 1])) {
         var log = log()
         let terms = (1...5).map { log.term(at: Index($0)) }
         log.compact(through: index)
@@ -27,7 +27,7 @@ struct LogCompaction {
           \(count(keptCount, "entry", "entries")), but got base \(log.base) and \
           \(count(log.entries.count, "entry", "entries")).
           """)
-        for laterIndex in noted(index.intValue...5) {
+        for laterIndex in tracked(index.intValue...5) {
           let term = log.term(at: Index(UInt64(laterIndex)))
           try require(
             term == terms[laterIndex - 1], term == nil ? .progress(.compaction) : .safety(.compaction),
@@ -43,7 +43,7 @@ struct LogCompaction {
   @Test("Compaction changes neither the last position nor the commit index", .graded("§7, Figure 2"))
   func keepsTheEnd() {
     lab.inspect {
-      for index in noted(Index(1)...4) {
+      for index in tracked(Index(1)...4) {
         var log = log()
         log.compact(through: index)
         try require(
@@ -131,7 +131,7 @@ struct LogCompaction {
   @Test("A request that starts before the base is trimmed to the entries after it", .graded("§7; Figure 2"))
   func trims() {
     lab.inspect {
-      for (previous, terms, base, expected) in noted(Self.requests) {
+      for (previous, terms, base, expected) in tracked(Self.requests) {
         let sent = entries(terms, after: previous.index)
         let request = AppendEntries(term: 4, number: 7, previous: previous, entries: sent, commitIndex: 3)
         let trimmed = request.trimmed(to: base)

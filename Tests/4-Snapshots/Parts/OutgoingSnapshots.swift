@@ -78,7 +78,7 @@ struct OutgoingSnapshots {
         "A transfer started with request 5. Expected requests [5, 6, 7, 8, 9] to belong to it, but got \(covered)."
       )
 
-      for (bytes, size) in noted(Self.sizes) {
+      for (bytes, size) in tracked(Self.sizes) {
         let original = snapshot(Array(data.prefix(bytes)))
         let transfer = OutgoingSnapshot(of: original, to: 2, next: 5)
         try expect(transfer.chunk(in: 7, number: 9, size: size), from: 0, of: original, size: size)
@@ -91,10 +91,10 @@ struct OutgoingSnapshots {
     .graded("Figure 13: offset, data, done"))
   func chunks() {
     lab.inspect {
-      for (bytes, size) in noted(Self.sizes) where bytes > 0 {
+      for (bytes, size) in tracked(Self.sizes) where bytes > 0 {
         let original = snapshot(Array(data.prefix(bytes)))
         var transfer = OutgoingSnapshot(of: original, to: 2, next: 5)
-        for start in noted(stride(from: 0, to: bytes, by: max(1, size))) {
+        for start in tracked(stride(from: 0, to: bytes, by: max(1, size))) {
           if start > 0 { advance(&transfer, to: start, by: 9) }
           try expect(transfer.chunk(in: 7, number: 9, size: size), from: start, of: original, size: size)
         }
@@ -142,7 +142,7 @@ struct OutgoingSnapshots {
 
       var chunkAge = 0
       var chunkOffset = 0
-      for (heartbeats, bytes, sendsChunk, offset, reason) in noted(replies) {
+      for (heartbeats, bytes, sendsChunk, offset, reason) in tracked(replies) {
         for _ in 0..<heartbeats { _ = transfer.heartbeatPassed() }
         chunkAge += heartbeats
         let isDue = transfer.acknowledged(bytes, by: 5)
@@ -205,7 +205,7 @@ struct OutgoingSnapshots {
         the next chunk to be retransmitted at heartbeats [6], but got \(afterRetransmission).
         """)
 
-      for number in noted(8...40) {
+      for number in tracked(8...40) {
         _ = passHeartbeats(60)
         transfer.sent(RequestNumber(UInt64(number)))
       }

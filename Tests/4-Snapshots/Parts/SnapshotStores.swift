@@ -39,7 +39,7 @@ struct SnapshotStores {
         (0, .outdated(by: base)), (1, .outdated(by: base)), (2, .outdated(by: base)), (5, .beyondCommitted(4)),
         (9, .beyondCommitted(4)),
       ]
-      for (index, expected) in noted(cases) {
+      for (index, expected) in tracked(cases) {
         var log = Log(entries([1, 1, 1], after: 2), after: base, commitIndex: 4)
         var store = SnapshotStore(snapshot([9], through: base))
         let originalLog = log
@@ -102,7 +102,7 @@ struct SnapshotStores {
 
   /// Delivers all the chunks to a server whose log is empty.
   private func install(in store: inout SnapshotStore, _ log: inout Log, into effects: inout Effects) {
-    for chunk in noted(chunks) { _ = store.receive(chunk, &log, into: &effects) }
+    for chunk in tracked(chunks) { _ = store.receive(chunk, &log, into: &effects) }
     let context = "A server with an empty log received all chunks of a snapshot through 1.5"
     checkSetup(log.base == at(1, 5), "\(context). Expected base 1.5 after `receive`, but got \(log.base).")
     checkSetup(
@@ -115,12 +115,12 @@ struct SnapshotStores {
   @Test("A complete snapshot replaces a log that is shorter or conflicts with it", .graded("Figure 13 (5–8)"))
   func replaces() {
     lab.inspect {
-      for (terms, committed) in noted([([], 0), ([1, 1], 2), ([1, 1, 2, 2, 2, 2], 1)] as [([Term], Index)]) {
+      for (terms, committed) in tracked([([], 0), ([1, 1], 2), ([1, 1, 2, 2, 2, 2], 1)] as [([Term], Index)]) {
         var log = Log(entries(terms), commitIndex: committed)
         var store = SnapshotStore(nil)
         var effects = Effects()
 
-        for (chunk, bytes) in noted(zip(chunks.dropLast(), [16, 32])) {
+        for (chunk, bytes) in tracked(zip(chunks.dropLast(), [16, 32])) {
           try expect(
             store.receive(chunk, &log, into: &effects), .received(last: at(1, 5), bytes: bytes),
             "A server with log terms \(terms) received \(bytes) bytes of a snapshot through 1.5")
@@ -162,14 +162,14 @@ struct SnapshotStores {
     "A log that contains the snapshot's last entry is kept and committed through it", .graded("Figure 13 (6)"))
   func keeps() {
     lab.inspect {
-      for committed in noted([0, 3, 5, 6]) {
+      for committed in tracked([0, 3, 5, 6]) {
         let context =
           "A server with seven entries from term 1 and commit index \(committed) received a snapshot through 1.5"
         let allEntries = entries([1, 1, 1, 1, 1, 1, 1])
         var log = Log(allEntries, commitIndex: Index(UInt64(committed)))
         var store = SnapshotStore(nil)
         var effects = Effects()
-        for chunk in noted(chunks) {
+        for chunk in tracked(chunks) {
           let outcome = store.receive(chunk, &log, into: &effects)
           try expect(outcome, .installed(through: 5), context, committed: Index(UInt64(committed)))
         }
@@ -194,7 +194,7 @@ struct SnapshotStores {
       }
 
       // A delayed AppendEntries can fill the log in the middle of a transfer.
-      for received in noted(1..<chunks.count) {
+      for received in tracked(1..<chunks.count) {
         var store = SnapshotStore(nil)
         var effects = Effects()
         var emptyLog = Log()
@@ -217,7 +217,7 @@ struct SnapshotStores {
       var store = SnapshotStore(nil)
       var effects = Effects()
       var log = Log()
-      for chunk in noted(chunks.dropLast()) { _ = store.receive(chunk, &log, into: &effects) }
+      for chunk in tracked(chunks.dropLast()) { _ = store.receive(chunk, &log, into: &effects) }
 
       store.dropObsoleteChunks(in: 3, Log(entries([1, 1, 1, 1, 1]), commitIndex: 5))
       try require(
@@ -269,7 +269,7 @@ struct SnapshotStores {
       var store = SnapshotStore(nil)
       var log = Log()
       var effects = Effects()
-      for chunk in noted(chunks.dropLast()) { _ = store.receive(chunk, &log, into: &effects) }
+      for chunk in tracked(chunks.dropLast()) { _ = store.receive(chunk, &log, into: &effects) }
 
       store.dropObsoleteChunks(in: 3, log)
       try expect(

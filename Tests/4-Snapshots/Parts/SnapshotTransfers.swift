@@ -216,7 +216,7 @@ struct SnapshotTransfers {
   @Test("A reply from another term triggers no chunk", .graded("§5.1"))
   func otherTerms() {
     lab.inspect {
-      for term in noted([2, 4] as [Term]) {
+      for term in tracked([2, 4] as [Term]) {
         var leader = makeLeader(followersEndingAt: [2: 3])
         leader.snapshot = newerSnapshot
         try expectChunks(
@@ -288,7 +288,7 @@ struct SnapshotTransfers {
       var newLeader = makeLeader(followersEndingAt: [:])
       try expect(delay: 0, &newLeader, "The server has just become leader")
 
-      for isInstalled in noted([false, true]) {
+      for isInstalled in tracked([false, true]) {
         var leader = makeLeader(followersEndingAt: [2: 3, 3: 8])
         leader.snapshot = newerSnapshot
         leader.startTransfers()
@@ -331,7 +331,7 @@ struct SnapshotTransfers {
       leader.startTransfers()
       _ = leader.receive(.received(last: at(1, 9), bytes: 10), from: 2, to: leader.lastRequest)
 
-      for (size, isDelayed) in noted([(199, true), (200, false), (300, false)]) {
+      for (size, isDelayed) in tracked([(199, true), (200, false), (300, false)]) {
         // An entry is 17 bytes larger than its command.
         let firstEntry = Entry(term: 1, .command([UInt8](repeating: 0, count: 100 - 17)))
         let secondEntry = Entry(term: 1, .command([UInt8](repeating: 0, count: size - 100 - 17)))

@@ -60,7 +60,7 @@ struct CatchUps {
     within heartbeats: Int, _ afterHeartbeat: (inout CatchUp, Int) -> Void
   ) -> (heartbeat: Int, verdict: CatchUp.Verdict)? {
     var catchUp = makeCatchUp()
-    for heartbeat in noted(1...heartbeats) {
+    for heartbeat in tracked(1...heartbeats) {
       catchUp.heartbeatPassed()
       if catchUp.verdict != .undecided { return (heartbeat, catchUp.verdict) }
       afterHeartbeat(&catchUp, heartbeat)
@@ -134,7 +134,7 @@ struct CatchUps {
         advice: advice)
 
       // A restart sets a snapshot transfer back, and a lost disk sets the match index back.
-      for isSnapshot in noted([true, false]) {
+      for isSnapshot in tracked([true, false]) {
         let restarted = firstVerdict(within: 100) { catchUp, heartbeat in
           let amount = heartbeat == 1 ? 9 : heartbeat / 15
           catchUp.receivedReply(
@@ -181,7 +181,7 @@ struct CatchUps {
   func tooSlow() {
     lab.inspect {
       var catchUp = makeCatchUp()
-      for round in noted(1...10) {
+      for round in tracked(1...10) {
         for _ in 1...3 { catchUp.heartbeatPassed() }
         let goal = Index(UInt64(10 * round))
         _ = deliverReply(to: &catchUp, from: 4, matchIndex: goal, last: goal)
@@ -212,7 +212,7 @@ struct CatchUps {
         calls to `heartbeatPassed`, but got "\(describe(failed.verdict))".
         """)
       for _ in 1...3 {
-        for id in noted([4, 5] as [ServerID]) { _ = deliverReply(to: &failed, from: id, matchIndex: 10) }
+        for id in tracked([4, 5] as [ServerID]) { _ = deliverReply(to: &failed, from: id, matchIndex: 10) }
       }
       try expect(failed.verdict, .failed([4, 5]), "S4 and S5 reached the goal only after catch-up had failed")
 

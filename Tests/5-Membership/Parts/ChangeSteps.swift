@@ -42,7 +42,7 @@ struct ChangeSteps {
   @Test("Any leader appends C_new once C_old,new is committed", .graded("§6, Figure 11"))
   func joint() {
     lab.inspect {
-      for leader in noted([1, 2, 3, 4] as [ServerID]) {
+      for leader in tracked([1, 2, 3, 4] as [ServerID]) {
         try expect(
           nextStep(of: leader, in: oldAndNew, committed: 3), .append(new), .progress(.changesComplete),
           "\(leader) is the leader of term 2 and has committed \(oldAndNew) and an entry from its own term")
@@ -53,7 +53,7 @@ struct ChangeSteps {
   @Test("A leader that is not in C_new steps down once C_new is committed", .graded("§6, Figure 11"))
   func outside() {
     lab.inspect {
-      for leader in noted([1, 2, 3, 4] as [ServerID]) {
+      for leader in tracked([1, 2, 3, 4] as [ServerID]) {
         try expect(
           nextStep(of: leader, in: new, committed: 3), new.voters.contains(leader) ? nil : .stepDown,
           .convention(.removedLeader),
@@ -65,7 +65,7 @@ struct ChangeSteps {
   @Test("A change does not advance until the current configuration is committed", .graded("§6"))
   func uncommitted() {
     lab.inspect {
-      for configuration in noted([oldAndNew, new]) {
+      for configuration in tracked([oldAndNew, new]) {
         let log = Log(
           [Entry(term: 2, .noop), Entry(term: 2, .configuration(configuration))], commitIndex: 1)
         let found = checkedHistory(old, log).nextStep(of: 1, in: 2, log)
@@ -85,7 +85,7 @@ struct ChangeSteps {
     .graded("Thesis §4.1, erratum of 2015"))
   func ownTerm() {
     lab.inspect {
-      for configuration in noted([oldAndNew, new]) {
+      for configuration in tracked([oldAndNew, new]) {
         try expect(
           nextStep(of: 1, in: configuration, committed: 2), nil, .convention(.oneChange),
           "S1 is the leader of term 2. It has committed \(configuration), from term 1, but no entry from its own term")

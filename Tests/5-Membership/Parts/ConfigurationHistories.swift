@@ -42,7 +42,7 @@ struct ConfigurationHistories {
   @Test("A configuration is rolled back when its entry is truncated", .graded("§6"))
   func truncated() {
     lab.inspect {
-      for (lastKept, expected) in noted(zip(Index(0)..., [old, old, old, oldAndNew, oldAndNew, new])) {
+      for (lastKept, expected) in tracked(zip(Index(0)..., [old, old, old, oldAndNew, oldAndNew, new])) {
         var history = ConfigurationHistory(old, log)
         var log = log
         log.store([Entry(term: 2, .noop)], after: at(lastKept == .zero ? 0 : 1, lastKept))
@@ -70,7 +70,7 @@ struct ConfigurationHistories {
   func atIndex() {
     lab.inspect {
       let history = ConfigurationHistory(old, log)
-      for (index, expected) in noted(zip(Index(0)..., [old, old, old, oldAndNew, oldAndNew, new, new])) {
+      for (index, expected) in tracked(zip(Index(0)..., [old, old, old, oldAndNew, oldAndNew, new, new])) {
         try expect(
           history.configuration(at: index), expected,
           "The log has C_old,new at index 3 and C_new at index 5. The test looked up index \(index)")
@@ -81,9 +81,9 @@ struct ConfigurationHistories {
   @Test("A snapshot's configuration replaces the configurations that it covers", .graded("§6, §7"))
   func snapshots() {
     lab.inspect {
-      for (base, snapshotConfiguration) in noted(zip(Index(1)...6, [old, old, oldAndNew, oldAndNew, new, new])) {
+      for (base, snapshotConfiguration) in tracked(zip(Index(1)...6, [old, old, oldAndNew, oldAndNew, new, new])) {
         // The second log ends with C_new.
-        for log in noted([log, Log(Array(log.entries.prefix(max(5, base.intValue))))]) {
+        for log in tracked([log, Log(Array(log.entries.prefix(max(5, base.intValue))))]) {
           var history = ConfigurationHistory(old, log)
           let metadata = SnapshotMetadata(last: at(1, base), configuration: snapshotConfiguration)
           let compactedLog = Log(Array(log.entries.dropFirst(base.intValue)), after: at(1, base))
@@ -131,7 +131,7 @@ struct ConfigurationHistories {
       let cases: [(committed: Index, eligible: ServerSet)] = [
         (0, [1, 2, 3, 4]), (2, [1, 2, 3, 4]), (3, [1, 2, 3, 4]), (4, [1, 2, 3, 4]), (5, [3, 4]), (6, [3, 4]),
       ]
-      for (committed, eligible) in noted(cases) {
+      for (committed, eligible) in tracked(cases) {
         let found = ServerSet(ServerSet(first: 6).filter { history.mayStartElection($0, committed: committed) })
         try require(
           found == eligible, eligible.subtracting(found).isEmpty ? .convention(.candidacy) : .progress(.candidacy),
@@ -157,7 +157,7 @@ struct ConfigurationHistories {
         "Expected mayStartElection to be false for S1, which has no configuration, but it is true.")
 
       let withLearner = Configuration(voters: [1, 2], learners: [7])
-      for log in noted([Log(), Log([Entry(term: 1, .configuration(withLearner))])]) {
+      for log in tracked([Log(), Log([Entry(term: 1, .configuration(withLearner))])]) {
         try require(
           !ConfigurationHistory(withLearner, log).mayStartElection(7, committed: 0), .convention(.candidacy),
           "Expected mayStartElection to be false for S7, which is a learner, but it is true.")

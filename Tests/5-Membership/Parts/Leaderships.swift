@@ -77,7 +77,7 @@ struct Leaderships {
     "A change is refused until an entry from the leader's term is committed", .graded("Thesis §4.1, erratum of 2015"))
   func tooEarly() {
     lab.inspect {
-      for change in noted([.add(4), .add(2), .remove(4), .replace(with: [])] as [MembershipChange]) {
+      for change in tracked([.add(4), .add(2), .remove(4), .replace(with: [])] as [MembershipChange]) {
         try expectAnswer(
           answer(to: change, makeLeadership(), makeLog(old, committed: 2)), .refused(.tooEarly),
           "S1, the leader of term 2, has not committed an entry from that term. It was asked to \(change)")
@@ -96,7 +96,7 @@ struct Leaderships {
         (.replace(with: []), .refused(.noVoterLeft)), (.replace(with: [1, 2, 3]), .refused(.unchanged)),
         (.add(7), .accepted), (.remove(2), .accepted), (.replace(with: [4, 5]), .accepted),
       ]
-      for (change, expected) in noted(cases) {
+      for (change, expected) in tracked(cases) {
         try expectAnswer(
           answer(to: change, makeLeadership(), makeLog(old, committed: 3)), expected,
           "\(old) is committed. S1 was asked to \(change)")
@@ -116,9 +116,9 @@ struct Leaderships {
         (.replace(with: [1, 2]), .accepted), (.replace(with: [1, 2, 3, 4]), .accepted),
         (.replace(with: [1]), .refused(.moreThanOne)), (.replace(with: [1, 2, 4]), .refused(.moreThanOne)),
       ]
-      for (change, expected) in noted(cases) {
+      for (change, expected) in tracked(cases) {
         try expectAnswer(
-          answer(to: change, makeLeadership(oneAtATime), makeLog(old, committed: 3)), expected,
+          answer(to: change, makeLeadership(singleServerChanges), makeLog(old, committed: 3)), expected,
           "\(old) is committed, and the single-server method is selected. S1 was asked to \(change)")
       }
     }
@@ -159,9 +159,9 @@ struct Leaderships {
         \(leadership.catchUp?.target ?? []).
         """)
 
-      for (matchIndex, expected) in noted([(2, .undecided), (3, .ready)] as [(Index, CatchUp.Verdict)]) {
+      for (matchIndex, expected) in tracked([(2, .undecided), (3, .ready)] as [(Index, CatchUp.Verdict)]) {
         var catchUp = leadership.catchUp
-        for id in noted([4, 5] as [ServerID]) {
+        for id in tracked([4, 5] as [ServerID]) {
           catchUp?.receivedReply(from: id, matchIndex: matchIndex, snapshotBytes: 0, last: 3)
         }
         try require(
@@ -201,7 +201,7 @@ struct Leaderships {
   @Test("A change is refused while another is in progress", .graded("§6"))
   func anotherChange() {
     lab.inspect {
-      for change in noted([.add(5), .add(2), .remove(9), .replace(with: [])] as [MembershipChange]) {
+      for change in tracked([.add(5), .add(2), .remove(9), .replace(with: [])] as [MembershipChange]) {
         var catchingUp = makeLeadership()
         let log = makeLog(old, committed: 3)
         catchingUp.begin(.add(4), adding: [4], checkedHistory(.none, log), log)
@@ -256,7 +256,7 @@ struct Leaderships {
         removal, log, next: .append(Configuration(groups: [[1, 2, 3], [1, 2]], learners: [7])),
         "S3 is being removed, and there are no new servers")
 
-      var singleServerRemoval = makeLeadership(oneAtATime)
+      var singleServerRemoval = makeLeadership(singleServerChanges)
       singleServerRemoval.begin(.remove(3), adding: [], history, log)
       try expect(
         singleServerRemoval, log, next: .append(Configuration(voters: [1, 2], learners: [7])),
@@ -272,7 +272,7 @@ struct Leaderships {
         jointLeadership, jointLog, next: .append(Configuration(groups: [[1, 2, 3], [1, 2, 3, 4]], learners: [7])),
         "S4 is being added and has acknowledged index 3, the end of S1's log")
 
-      let (singleServerLeadership, singleServerLog) = runCatchUp(oneAtATime)
+      let (singleServerLeadership, singleServerLog) = runCatchUp(singleServerChanges)
       try expect(
         singleServerLeadership, singleServerLog, next: .append(Configuration(voters: [1, 2, 3, 4], learners: [7])),
         "S4 is being added with the single-server method and has acknowledged index 3, the end of S1's log")
@@ -289,7 +289,7 @@ struct Leaderships {
       var leadership = Leadership(by: 1, in: 2, history, log, settings: Settings())
       var effects = Effects()
       leadership.sendHeartbeats(history, log, into: &effects)
-      for id in noted([2, 4] as [ServerID]) {
+      for id in tracked([2, 4] as [ServerID]) {
         let reply = AppendEntries.Reply(term: 2, number: 0, outcome: .matched(through: 3))
         leadership.receive(reply, from: id, &log, history, nil, into: &effects)
       }

@@ -16,7 +16,7 @@ extension NewServers {
 
   /// In every partition, the leader commits exactly if its side has a quorum of voters, whichever learners it has.
   private func examineQuorumsExcludeLearners() {
-    durableLab.startingWithLearners.examine(servers: 5, voters: [1, 2, 3], link: inOrder) { cluster in
+    durableLab.startingWithLearners.examine(servers: 5, voters: [1, 2, 3], link: .fifo) { cluster in
       try cluster.elect(1, with: [2])
       let changes: [MembershipChange] = [.add(4), .remove(3), .replace(with: [1, 4])]
       try cluster.inEveryPartition(around: 1, alsoDuring: changes) { cluster, side in
@@ -35,26 +35,27 @@ extension NewServers {
 
   /// S5 is down while the leader tries to make it a voter. It must still be a learner after it installs a snapshot.
   private func examineLearnerAfterFailedPromotion() {
-    durableLab.startingWithLearners.examine(servers: 5, voters: [1, 2, 3], settings: compacting, link: inOrder) {
+    durableLab.startingWithLearners.examine(servers: 5, voters: [1, 2, 3], settings: compacting, link: .fifo) {
       cluster in
       try cluster.crash(5)
-      let leader = try cluster.awaitReadiness()
-      try cluster.begin(.add(5), at: leader)
+      let leader = try cluster.awaitReadyLeader()
+      try cluster.beginChange(.add(5), at: leader)
       for number in 1...20 { try cluster.commit(command(number), by: [1, 2, 3, 4]) }
       try cluster.run(for: .seconds(2))
       try cluster.start(5)
       try cluster.run(for: .seconds(1))
 
       // On a copy of the cluster, `resetPeers` makes the learner S4 the only voter.
-      try cluster.branch { cluster in
+      try cluster.runOnCopy { cluster in
         // A server from lab 7 refuses a reset while it has a leader.
         guard try cluster.resetPeers(to: [4], at: 4) != .refused(.leaderIsAlive) else { return }
-        try cluster.expect(4, inForce: voters([4]), "resetPeers was called on S4", else: .convention(.learners))
+        try cluster.expect(
+          4, hasConfiguration: voters([4]), "resetPeers was called on S4", else: .convention(.learners))
       }
 
       for id in cluster.servers {
         try cluster.expect(
-          id, inForce: cluster.simulation.configuration,
+          id, hasConfiguration: cluster.simulation.configuration,
           "The learner S5 was down while it was to be promoted, and has since received a snapshot",
           else: .convention(.learners))
       }
@@ -66,7 +67,7 @@ extension NewServers {
     let harness = durableLab.startingWithLearners.enforcing(.changesComplete, .succession, .candidacy, .learners)
     harness.examineMix(servers: 5, seeds: 8, coversPairs: false) { cluster in
       try cluster.run(for: .seconds(3), mixing: [.propose, .compact, .change])
-      try cluster.settle()
+      try cluster.healAndAwaitStability()
     }
   }
 }

@@ -10,7 +10,7 @@ extension NewServers {
     .graded("Figure 13, thesis §4.2.1"))
   func leaderIsGone() {
     lab.examine(servers: 1, absent: [1]) { _ in
-      try lab.expectDropsHalfSnapshot(lab.start(4, in: .none).server, 4)
+      try lab.expectDiscardsPartialSnapshot(lab.start(4, in: .none).server, 4)
     }
     examineLearners()
   }

@@ -73,7 +73,7 @@ extension DeposedLeaders {
       Expected 3 pending requests, including C1's request 5, but found \(pending.count), \
       \(pending.contains(1, number: 5) ? "including" : "not including") that request.
       """)
-    for number in noted([4, 6] as [UInt64]) {
+    for number in tracked([4, 6] as [UInt64]) {
       try require(
         !pending.contains(1, number: number), .convention(.ownEntry),
         "Expected only request 5 to be pending for C1, but `contains` is also true for request \(number).",
@@ -85,7 +85,7 @@ extension DeposedLeaders {
   func laterRequest() {
     lab.inspect {
       var pending = PendingRequests()
-      for index in noted([12, 13] as [Index]) {
+      for index in tracked([12, 13] as [Index]) {
         pending.add(3, number: index.number, at: LogPosition(term: 3, index: index))
       }
       _ = pending.remove(at: 12, term: 3)
@@ -98,7 +98,7 @@ extension DeposedLeaders {
         pending.count == 0,
         "Expected no pending request after `remove` at indexes 12 and 13, but found \(pending.count).")
 
-      for index in noted([7, 3, 5, 9, 8, 2, 6] as [Index]) {
+      for index in tracked([7, 3, 5, 9, 8, 2, 6] as [Index]) {
         pending.add(1, number: index.number, at: LogPosition(term: 4, index: index))
       }
       let numbers = pending.removeAll().map { $0.number }

@@ -55,7 +55,7 @@ struct Replicas {
   @Test("A command that appears twice in the log is executed once and answered twice", .graded("thesis §6.3"))
   func duplicates() {
     lab.inspect {
-      for isOneBatch in noted([true, false]) {
+      for isOneBatch in tracked([true, false]) {
         var replica = Replica<Store>()
         let log = [
           openEntry(1), entry(2, .append("a", [1]), number: 2, in: 1), entry(3, .append("a", [1]), number: 2, in: 1),
@@ -158,7 +158,7 @@ struct Replicas {
         (time + number + [1] + lifetime + uint64(0) + uint64(6), "a limit of zero sessions"),
         (time + number + [1] + [UInt8](repeating: 255, count: 8) + uint64(4) + uint64(6), "a negative lifetime"),
       ]
-      for (offset, defect) in noted(malformed.map { $0.defect }.enumerated()) {
+      for (offset, defect) in tracked(malformed.map { $0.defect }.enumerated()) {
         let bytes = malformed[offset].bytes
         let entry = CommittedEntry(Entry(term: 1, .command(bytes)), at: Index(UInt64(offset) + 3))
         let answers = replica.apply([entry])
@@ -197,7 +197,7 @@ struct Replicas {
 
       var batched = Replica<Store>()
       let expected = batched.apply(log)
-      for splitIndex in noted(1..<log.count) {
+      for splitIndex in tracked(1..<log.count) {
         var replica = Replica<Store>()
         let found = replica.apply(Array(log[..<splitIndex])) + replica.apply(Array(log[splitIndex...]))
         try require(
@@ -216,7 +216,7 @@ struct Replicas {
         batched.machine["a"] == [1, 2, 4, 5, 7, 8], .convention(.sessions),
         "Expected the value of \"a\" to be [1, 2, 4, 5, 7, 8], but it is \(batched.machine["a"] ?? []).")
 
-      for seed in noted(1...200 as ClosedRange<UInt64>) { try expectBatchingHasNoEffect(randomLog(seed: seed)) }
+      for seed in tracked(1...200 as ClosedRange<UInt64>) { try expectBatchingHasNoEffect(randomLog(seed: seed)) }
     }
   }
 
@@ -371,7 +371,7 @@ struct Replicas {
         openEntry(1), entry(2, .put("short", bytes("1234567")), number: 2, in: 1),
         entry(3, .put("long", [UInt8](repeating: 7, count: 1000)), number: 3, in: 1),
       ])
-      for session in noted(stride(from: 10, to: 100, by: 3).map({ Index($0) })) {
+      for session in tracked(stride(from: 10, to: 100, by: 3).map({ Index($0) })) {
         let key = session.number % 2 == 0 ? "short" : "long"
         _ = replica.apply([openEntry(session), entry(session.next, .get(key), number: 2, in: session)])
       }
@@ -438,7 +438,7 @@ struct Replicas {
 
   /// Checks that a snapshot restores the state after each entry of some random logs.
   private func expectRandomStatesAreRestored() throws {
-    for seed in noted(1...30 as ClosedRange<UInt64>) {
+    for seed in tracked(1...30 as ClosedRange<UInt64>) {
       var original = Replica<Store>()
       for entry in randomLog(seed: seed) {
         _ = original.apply([entry])
@@ -491,7 +491,7 @@ struct Replicas {
       _ = replica.apply([openEntry(3), entry(4, .put("a", [2]), number: 3, in: 1)])
       let original = replica
 
-      for data in noted([[], [1, 2, 3], Array(validData.dropLast()), validData + [9]]) {
+      for data in tracked([[], [1, 2, 3], Array(validData.dropLast()), validData + [9]]) {
         let snapshot = Snapshot(
           SnapshotMetadata(last: LogPosition(term: 1, index: 9), configuration: .none), data: data)
         let isRefused = (try? replica.restore(snapshot)) == nil

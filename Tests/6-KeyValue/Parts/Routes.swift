@@ -145,7 +145,7 @@ struct Routes {
     lab.inspect {
       var routes = RouteTable([1, 2, 3])
       update(&routes, members: [4, 5, 6], asOf: 12)
-      for id in noted([4, 5, 6] as [ServerID]) { routes.timedOut(id) }
+      for id in tracked([4, 5, 6] as [ServerID]) { routes.timedOut(id) }
       let fallback = routes.nextServer(after: 6)
       try require(
         fallback.map { $0.number <= 3 } == true, .convention(.routes),

@@ -54,7 +54,7 @@ struct SessionTable {
   func time() {
     lab.inspect {
       var sessions = Sessions()
-      for (time, expected) in noted([(5, 5), (15, 15), (3, 15), (15, 15), (16, 16)]) {
+      for (time, expected) in tracked([(5, 5), (15, 15), (3, 15), (15, 15), (16, 16)]) {
         sessions.advance(to: .seconds(time))
         try require(
           sessions.time == .seconds(expected), .convention(.sessions),
@@ -70,7 +70,7 @@ struct SessionTable {
   func opening() {
     lab.inspect {
       var sessions = Sessions()
-      for (index, expected) in noted([(5, 1), (6, 2), (9, 3), (10, 3), (12, 3)] as [(Index, Int)]) {
+      for (index, expected) in tracked([(5, 1), (6, 2), (9, 3), (10, 3), (12, 3)] as [(Index, Int)]) {
         let opened = sessions.open(at: index, limits: limits)
         try require(
           opened == index, .convention(.sessions),
@@ -90,7 +90,7 @@ struct SessionTable {
     lab.inspect {
       var sessions = Sessions()
       open(5, in: &sessions)
-      for number in noted([1, 2, 7, .max] as [UInt64]) {
+      for number in tracked([1, 2, 7, .max] as [UInt64]) {
         try expect(sessions, .new, number: number, in: 5, "before the session's first command")
       }
       try expect(sessions, .outdated, number: 0, in: 5, "before the session's first command")
@@ -148,7 +148,7 @@ struct SessionTable {
   func limit() {
     lab.inspect {
       var sessions = Sessions()
-      for index in noted(1...3 as ClosedRange<UInt64>) {
+      for index in tracked(1...3 as ClosedRange<UInt64>) {
         advance(&sessions, to: .seconds(Int(index)))
         open(Index(index), in: &sessions)
       }
@@ -166,7 +166,7 @@ struct SessionTable {
         sessions, .expired, number: 1, in: 1, "because that session has the lowest index among equally idle sessions",
         .sessions
       )
-      for index in noted(6...12 as ClosedRange<Index>) {
+      for index in tracked(6...12 as ClosedRange<Index>) {
         open(index, in: &sessions)
         try expect(
           sessions, .expired, number: 1, in: Index(index.number - 3),
@@ -180,7 +180,7 @@ struct SessionTable {
   func newLimits() {
     lab.inspect {
       var sessions = Sessions()
-      for index in noted(1...3 as ClosedRange<UInt64>) {
+      for index in tracked(1...3 as ClosedRange<UInt64>) {
         advance(&sessions, to: .seconds(Int(index)))
         open(Index(index), in: &sessions)
       }

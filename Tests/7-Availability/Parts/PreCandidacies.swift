@@ -55,7 +55,7 @@ struct PreCandidacies {
         (4, at(2, 5), true), (4, at(2, 6), true), (4, at(3, 1), true), (9, at(2, 5), true), (4, at(2, 4), false),
         (4, at(1, 9), false), (3, at(2, 5), false), (3, at(3, 9), false), (2, at(2, 5), false),
       ]
-      for (term, last, expected) in noted(cases) {
+      for (term, last, expected) in tracked(cases) {
         let request = PreVote(term: term, number: 1, last: last)
         try require(
           PreCandidacy.grants(request, in: 3, last: at(2, 5)) == expected, .convention(.preVote),
@@ -98,7 +98,7 @@ struct PreCandidacies {
       let fiveVoters = Configuration(voters: [1, 2, 3, 4, 5], learners: [6])
       var candidacy = preCandidate(follower, in: fiveVoters)
       let answers: [(ServerID, PreVote.Reply)] = [(2, reply()), (2, reply()), (6, reply()), (3, reply(granted: false))]
-      for (voter, answer) in noted(answers) {
+      for (voter, answer) in tracked(answers) {
         candidacy.receive(answer, from: voter, follower)
       }
       try expect(
@@ -112,7 +112,7 @@ struct PreCandidacies {
 
       let joint = Configuration(groups: [[1, 2, 3], [3, 4, 5]])
       var jointCandidacy = preCandidate(follower, in: joint)
-      for voter in noted([2, 3] as [ServerID]) { jointCandidacy.receive(reply(), from: voter, follower) }
+      for voter in tracked([2, 3] as [ServerID]) { jointCandidacy.receive(reply(), from: voter, follower) }
       try expect(
         jointCandidacy, follower, in: joint, succeeds: false,
         "C_old is {S1, S2, S3} and C_new is {S3, S4, S5}. S2 and S3 granted S1's PreVote")
@@ -159,7 +159,7 @@ struct PreCandidacies {
       _ = withLeader.follow(3, in: 3)
       let cases = [(inNewerTerm, "adopted term 4"), (afterVoting, "voted for S3"), (withLeader, "followed S3")]
 
-      for (election, event) in noted(cases) {
+      for (election, event) in tracked(cases) {
         var grantedBefore = preCandidate(follower, in: threeVoters)
         var grantedAfter = preCandidate(follower, in: threeVoters)
 
@@ -183,7 +183,7 @@ struct PreCandidacies {
       let cases: [(term: Term, last: LogPosition, isContested: Bool)] = [
         (3, at(3, 6), true), (3, at(2, 9), true), (3, at(3, 7), false), (3, at(3, 8), false), (2, at(1, 1), false),
       ]
-      for (term, last, expected) in noted(cases) {
+      for (term, last, expected) in tracked(cases) {
         var candidacy = PreCandidacy()
         candidacy.observe(RequestVote(term: term, last: last), follower, last: at(3, 7))
         try require(

@@ -39,7 +39,7 @@ struct QuorumChecks {
         (withoutLeader, [2], false), (withoutLeader, [2, 3], true),
         (Configuration(voters: [1]), [], true),
       ]
-      for (configuration, active, expected) in noted(cases) {
+      for (configuration, active, expected) in tracked(cases) {
         try expect(period(active), in: configuration, hasQuorum: expected, "It received replies from \(active)")
       }
     }

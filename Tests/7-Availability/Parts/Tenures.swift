@@ -29,7 +29,7 @@ struct Tenures {
   func replies() {
     lab.inspect {
       let log = log(threeVoters)
-      for term in noted([1, 2, 3] as [Term]) {
+      for term in tracked([1, 2, 3] as [Term]) {
         var tenure = tenure(log)
         var effects = Effects()
         tenure.receivedReply(of: term, from: 2, log, into: &effects)
@@ -52,10 +52,10 @@ struct Tenures {
       let cases: [(term: Term, follower: ServerID, matchIndex: Index, sendsTimeoutNow: Bool)] = [
         (2, 3, 2, true), (2, 3, 1, false), (2, 2, 2, false), (3, 3, 2, false),
       ]
-      for (term, follower, matchIndex, expected) in noted(cases) {
+      for (term, follower, matchIndex, expected) in tracked(cases) {
         var tenure = tenure(log, transferTo: 3)
         var setupEffects = Effects()
-        for id in noted([2, 3] as [ServerID]) {
+        for id in tracked([2, 3] as [ServerID]) {
           let reply = AppendEntries.Reply(term: 2, outcome: .matched(through: matchIndex))
           tenure.leadership.sendHeartbeats(history, log, into: &setupEffects)
           tenure.leadership.receive(reply, from: id, &log, history, nil, into: &setupEffects)
@@ -85,7 +85,7 @@ struct Tenures {
         (nil, 2, nil), (nil, 1, .tooMuchUncommitted), (3, 2, .leadershipTransfer(to: 3)),
         (3, 1, .leadershipTransfer(to: 3)),
       ]
-      for (target, committed, expected) in noted(cases) {
+      for (target, committed, expected) in tracked(cases) {
         let actual = tenure(log(threeVoters, committed: committed), transferTo: target)
           .postponement(of: entry, AvailabilitySettings(uncommittedBytes: 40))
         try require(
@@ -119,7 +119,7 @@ struct Tenures {
         (threeVoters, 0, nil, 2, .membershipChange),
         (joint, 2, nil, 1, .membershipChange),
       ]
-      for (configuration, committed, currentTarget, target, expected) in noted(cases) {
+      for (configuration, committed, currentTarget, target, expected) in tracked(cases) {
         let log = log(configuration, committed: committed)
         try expectRefusal(
           tenure(log, transferTo: currentTarget).refusal(ofTransferTo: target, ConfigurationHistory(.none, log), log),
@@ -170,7 +170,7 @@ struct Tenures {
         (2, nil, .setLearners([1, 2, 3]), .noVoterLeft),
         (2, nil, .replace(with: [1, 2, 3]), .unchanged),
       ]
-      for (committed, target, change, expected) in noted(cases) {
+      for (committed, target, change, expected) in tracked(cases) {
         let log = log(threeVoters, committed: committed)
         let actual = tenure(log, transferTo: target).refusal(of: change, ConfigurationHistory(.none, log), log)
         try require(
@@ -201,7 +201,7 @@ struct Tenures {
         ([], voters([1, 2, 3])), ([7, 8], voters([1, 2, 3], learners: [7, 8])),
         ([3, 7], Configuration(groups: [[1, 2, 3], [1, 2]], learners: [3, 7])),
       ]
-      for (learners, expected) in noted(cases) {
+      for (learners, expected) in tracked(cases) {
         let actual = threeVoters.changingLearners(to: learners)
         try require(
           actual == expected, .convention(.learners),

@@ -23,7 +23,7 @@ struct TransferParts {
   @Test("The transfer target is ready when it has the leader's whole log", .graded("Thesis §3.10"))
   func readiness() {
     lab.inspect {
-      for (target, expected) in noted([(2, false), (3, true), (4, true), (5, false), (6, false)]) {
+      for (target, expected) in tracked([(2, false), (3, true), (4, true), (5, false), (6, false)]) {
         try require(
           LeadershipTransfer(to: ServerID(target)).isReady(followers, log) == expected,
           .convention(.leadershipTransfer),
@@ -41,7 +41,7 @@ struct TransferParts {
       let cases: [(ServerSet, ServerID?)] = [
         ([2, 3, 4, 5], 3), ([2, 4, 5], 4), ([2, 5], 2), ([5], 5), ([6], nil), ([], nil),
       ]
-      for (candidates, expected) in noted(cases) {
+      for (candidates, expected) in tracked(cases) {
         let successor = LeadershipTransfer.successor(among: candidates, followers)
         try require(
           successor == expected, .convention(.leadershipTransfer),

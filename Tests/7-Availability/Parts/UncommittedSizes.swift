@@ -25,7 +25,7 @@ struct UncommittedSizes {
   )
   func drift() {
     lab.inspect {
-      for seed in noted(1...20 as ClosedRange<UInt64>) {
+      for seed in tracked(1...20 as ClosedRange<UInt64>) {
         var random = Random(seed: seed)
         var log = Log(entries([1, 1, 2, 2]), commitIndex: 1)
         var effects = Effects()
@@ -54,7 +54,7 @@ struct UncommittedSizes {
     lab.inspect {
       var log = Log([Entry(term: 1, .noop)])
       var effects = Effects()
-      for (isUncommitted, bytes, expected) in noted([(true, 91, true), (true, 92, false), (false, 1000, true)]) {
+      for (isUncommitted, bytes, expected) in tracked([(true, 91, true), (true, 92, false), (false, 1000, true)]) {
         if !isUncommitted { log.commit(through: 1, into: &effects) }
         let size = UncommittedSize(log)
         let uncommittedBytes = isUncommitted ? 9 : 0

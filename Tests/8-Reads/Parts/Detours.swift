@@ -49,7 +49,7 @@ struct Detours {
   @Test("Every attempt of a read carries the client's consistency level, and no write does", .graded("Thesis §6.4"))
   func consistency() {
     lab.inspect {
-      for level in noted([ReadConsistency.linearizable, .stale]) {
+      for level in tracked([ReadConsistency.linearizable, .stale]) {
         var client = RecordingClient(level)
         for (number, command) in [(3, get), (4, get), (5, put("new"))] as [(UInt64, [UInt8])] {
           client.call(command)

@@ -18,7 +18,7 @@ struct ForwardedParts {
   func replies() {
     lab.inspect {
       var reads = ForwardedReads()
-      for number in noted([1, 2, 2] as [UInt64]) { reads.add(read(number)) }
+      for number in tracked([1, 2, 2] as [UInt64]) { reads.add(read(number)) }
       reads.receive(reply(1, index: 5))
       // This reply is for another client's read with the same number.
       reads.receive(ReadIndex.Reply(term: 3, read: ReadID(client: 2, number: 2), index: 5))
@@ -31,7 +31,7 @@ struct ForwardedParts {
         "Expected one ReadIndex to S3, for the only read that got no reply, but the effects were \(effects.list).")
 
       // Replies can arrive in any order, and one may be older than the reads on either side of its own.
-      for number in noted([3, 4] as [UInt64]) { reads.add(read(number)) }
+      for number in tracked([3, 4] as [UInt64]) { reads.add(read(number)) }
       reads.receive(reply(3, index: 5))
       effects = Effects()
       reads.ask(3, in: 4, into: &effects)
@@ -48,12 +48,12 @@ struct ForwardedParts {
   func ready() {
     lab.inspect {
       var reads = ForwardedReads()
-      for number in noted([1, 2, 3] as [UInt64]) { reads.add(read(number)) }
-      for (number, index) in noted([(1, 5), (1, 6), (2, 7), (9, 1)] as [(UInt64, Index)]) {
+      for number in tracked([1, 2, 3] as [UInt64]) { reads.add(read(number)) }
+      for (number, index) in tracked([(1, 5), (1, 6), (2, 7), (9, 1)] as [(UInt64, Index)]) {
         reads.receive(reply(number, index: index))
       }
 
-      for (applied, expected) in noted([(4, []), (5, [1]), (6, []), (9, [2])] as [(Index, [UInt64])]) {
+      for (applied, expected) in tracked([(4, []), (5, [1]), (6, []), (9, [2])] as [(Index, [UInt64])]) {
         let readyReads = reads.takeReady(applied: applied).map(\.id.number)
         let isEarly = readyReads.contains { number in
           let readIndex: Index = number == 1 ? 5 : 7

@@ -75,7 +75,7 @@ struct LeaseParts {
     "A lease becomes valid when a quorum replies, and stays valid until its timer expires", .graded("Thesis §6.4.1"))
   func life() {
     lab.inspect {
-      for drift in noted([0, 10, 50]) {
+      for drift in tracked([0, 10, 50]) {
         let settings = Settings(reads: ReadSettings(mode: .lease, clockDrift: drift))
         var lease = LeaderLease(settings)
         try expect(lease, isValid: false, "before any lease has begun")

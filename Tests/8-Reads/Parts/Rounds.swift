@@ -49,7 +49,7 @@ struct Rounds {
         !rounds.begin(), .convention(.readIndex),
         "Expected `begin` to return false when no read is waiting, but it returned true.")
 
-      for number in noted([1, 2, 1] as [UInt64]) { rounds.add(read(number)) }
+      for number in tracked([1, 2, 1] as [UInt64]) { rounds.add(read(number)) }
       try require(
         rounds.count == 2, .convention(.readIndex),
         "Expected 2 reads after adding two distinct reads and one duplicate, but found \(rounds.count).")
@@ -118,11 +118,11 @@ struct Rounds {
         (Configuration(voters: [1]), [], true), (Configuration(voters: [1, 2, 3, 4]), [2], false),
         (Configuration(voters: [2, 3, 4]), [2], false), (Configuration(voters: [1, 2, 3], learners: [7]), [7], false),
       ]
-      for (configuration, voters, expected) in noted(cases) {
+      for (configuration, voters, expected) in tracked(cases) {
         var rounds = try roundInProgress()
         rounds.add(read(2))
         let round = try round(of: rounds)
-        for voter in noted(voters) { rounds.receive(reply(round), from: voter) }
+        for voter in tracked(voters) { rounds.receive(reply(round), from: voter) }
 
         let confirmedReads = rounds.end(in: configuration)
         try require(
@@ -171,7 +171,7 @@ struct Rounds {
         (reply(firstRound), "to round 1"), (reply(secondRound, of: 3), "in term 3"),
         (reply(secondRound, of: 1), "in term 1"),
       ]
-      for (lateReply, context) in noted(cases) {
+      for (lateReply, context) in tracked(cases) {
         rounds.receive(lateReply, from: 3)
         try require(
           !rounds.end(in: threeVoters).contains(read(2)), .safety(.readIndex),
@@ -189,7 +189,7 @@ struct Rounds {
     lab.inspect {
       let reads = LeaderReads(by: 1, in: 3, first: 8, Settings())
       let cases: [(Index, Bool)] = [(0, false), (6, false), (7, false), (8, true), (9, true)]
-      for (commitIndex, expected) in noted(cases) {
+      for (commitIndex, expected) in tracked(cases) {
         // Index 7 already covers every entry that an earlier leader can have committed.
         let checkIfEarly: Check = commitIndex == 7 ? .convention(.readIndex) : .safety(.readIndex)
         try require(

@@ -103,7 +103,7 @@ struct CommandTests {
     let code = Program(name: "lab").exitCode(of: arguments, on: printed.terminal) {
       try HistoryCommand.run($0, on: $1)
     }
-    return (code.rawValue, printed.results.lines.map(String.init), printed.notes.lines.map(String.init))
+    return (code.rawValue, printed.standardOutput.lines.map(String.init), printed.standardError.lines.map(String.init))
   }
 
   @Test("--format json prints a single JSON document")

@@ -30,7 +30,7 @@ struct EditorTests {
     let inputs: [Input]
   }
 
-  private let checkout = Checkout.own
+  private let checkout = Checkout.repository
 
   private func tasks() throws -> Tasks {
     try JSONDecoder().decode(Tasks.self, from: Data(try checkout.text(of: ".vscode/tasks.json").utf8))
@@ -92,7 +92,7 @@ struct EditorTests {
       }
 
       #expect(try editingSetting(after: StartCommand(lesson: lesson)) == "nil")
-      #expect(printed.results.contains("`swift run lab edit 1`"))
+      #expect(printed.standardOutput.contains("`swift run lab edit 1`"))
       #expect(try editingSetting(after: EditCommand(lesson: lesson)) == "(lesson: 1, isOpen: false)")
       #expect(try editingSetting(after: StartCommand(lesson: lesson, form: .open)) == "(lesson: 1, isOpen: true)")
       #expect(throws: CommandError.self) { try editingSetting(after: EditCommand(lesson: Lesson.all[1])) }

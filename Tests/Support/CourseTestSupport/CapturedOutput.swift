@@ -13,7 +13,7 @@ package final class CapturedOutput: Sendable {
   }
 
   /// The standard output so far.
-  package var results: String { texts.withLock { $0[.standardOutput] ?? "" } }
+  package var standardOutput: String { texts.withLock { $0[.standardOutput] ?? "" } }
   /// The standard error so far.
-  package var notes: String { texts.withLock { $0[.standardError] ?? "" } }
+  package var standardError: String { texts.withLock { $0[.standardError] ?? "" } }
 }

@@ -14,7 +14,7 @@ package func withCheckout<Result>(of files: [String], _ body: (Checkout) throws 
 
 extension Checkout {
   /// The checkout that the tests are a part of.
-  package static let own = Checkout(
+  package static let repository = Checkout(
     root: URL(filePath: #filePath.components(separatedBy: "/Tests/").dropLast().joined(separator: "/Tests/")))
 
   /// Whether this is a repository that git cannot read, for example because it belongs to another user.

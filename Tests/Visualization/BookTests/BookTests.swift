@@ -12,8 +12,8 @@ import Testing
 /// The tests are serialized, because concurrent ones would block their threads until the pages are generated.
 @Suite("The book", .deadline, .serialized)
 struct BookTests {
-  static let challenges = Result { try Book(of: .own).challengeFiles.map(\.challenge) }
-  private static let pages = Result { try Book(of: .own).pages() }
+  static let challenges = Result { try Book(of: .repository).challengeFiles.map(\.challenge) }
+  private static let pages = Result { try Book(of: .repository).pages() }
 
   private func html(of name: String) throws -> String {
     try #require(try Self.pages.get().first { $0.name == name }).html
@@ -150,8 +150,10 @@ struct BookTests {
   @Test("a scenario that motivates a lesson opens that lesson's page, if the site has it")
   func motivatingScenarios() throws {
     func scenarioPages(of number: Int, among lessons: [Lesson]) throws -> [String] {
-      try RunPages(in: .own, lessons: lessons, bugIndexes: [], servers: nil).scenarios(of: Lesson.all[number - 1])
-        .map(\.page.name)
+      try RunPages(in: .repository, lessons: lessons, bugIndexes: [], servers: nil).scenarios(
+        of: Lesson.all[number - 1]
+      )
+      .map(\.page.name)
     }
     #expect(try scenarioPages(of: 4, among: Lesson.all) == ["run-3-growing-log.html", "run-4-slow-snapshot.html"])
     #expect(try scenarioPages(of: 3, among: Lesson.all) == ["run-3-torn-write.html"])
@@ -161,12 +163,12 @@ struct BookTests {
   @Test("the playground gets the live servers, and so does a scenario that has no recording")
   func liveServers() throws {
     try withCheckout(of: []) { checkout in
-      let recordedScenario = "\(StoryFile.folder)/1-split-vote.md"
-      let viewerFiles = Checkout.own.files(below: Layout.folder(of: "Viewer"))
-      for file in viewerFiles + [recordedScenario, StoryFile.recordingPath(of: recordedScenario)] {
-        try checkout.write(Checkout.own.text(of: file), to: file)
+      let recordedScenario = "\(ScenarioFile.folder)/1-split-vote.md"
+      let viewerFiles = Checkout.repository.files(below: Layout.folder(of: "Viewer"))
+      for file in viewerFiles + [recordedScenario, ScenarioFile.recordingPath(of: recordedScenario)] {
+        try checkout.write(Checkout.repository.text(of: file), to: file)
       }
-      try checkout.write("# Mine\n\nLesson 1, 3 servers, seed 1.\n", to: "\(StoryFile.folder)/1-mine.md")
+      try checkout.write("# Mine\n\nLesson 1, 3 servers, seed 1.\n", to: "\(ScenarioFile.folder)/1-mine.md")
       let servers = LiveServers(module: Data([0]), lessons: [Lesson.all[0]])
       let pages = try RunPages(in: checkout, lessons: Lesson.all, bugIndexes: [], servers: servers).pages
       #expect(pages.filter { $0.html.contains("\"module\":") }.map(\.name) == ["run-1-mine.html", "playground.html"])
@@ -202,9 +204,9 @@ struct BookTests {
     "each lesson has bugs to find in several files, and runs whose titles do not name them",
     arguments: TestSize.choose(quick: Lesson.all.suffix(2), full: Lesson.all[...]))
   func hunts(lesson: Lesson) throws {
-    let bugIndex = try KnownBugIndex(of: lesson, in: .own)
+    let bugIndex = try KnownBugIndex(of: lesson, in: .repository)
     let markdown = Markdown(references: References())
-    let hunts = try HuntPage(lesson: lesson, bugIndex: bugIndex, markdown: markdown, in: .own).hunts
+    let hunts = try HuntPage(lesson: lesson, bugIndex: bugIndex, markdown: markdown, in: .repository).hunts
     #expect(hunts.count >= 8)
     #expect(Set(hunts.map(\.file)).count > 2)
     #expect(hunts.allSatisfy { $0.text.lines.indices.contains($0.lines.lowerBound - 1) })
@@ -228,7 +230,7 @@ struct BookTests {
 
   @Test("the rule page lists every rule")
   func rules() throws {
-    let sources = try Checkout.own.sources(in: "Sources/Simulation/Checkers").map(\.text).joined()
+    let sources = try Checkout.repository.sources(in: "Sources/Simulation/Checkers").map(\.text).joined()
     #expect(sources.matches(of: /static let \w+ = Property\(/).count == Property.all.count)
     #expect(Set(Property.all.map(\.name)).count == Property.all.count)
   }
@@ -236,14 +238,14 @@ struct BookTests {
   @Test("every known bug names an existing rule", arguments: Lesson.all)
   func bugsNameRules(lesson: Lesson) throws {
     let ruleNames = Property.all.map(\.name) + ["Trap"]
-    let bugs = try Zoo(lesson: lesson, checkout: .own).bugs().filter { $0.equivalence == nil }
+    let bugs = try Zoo(lesson: lesson, checkout: .repository).bugs().filter { $0.equivalence == nil }
     #expect(bugs.filter { !$0.isNamed(by: ruleNames) }.map(\.id) == [])
   }
 
   @Test("every recorded run shows a known bug violating a rule", arguments: Lesson.all)
   func recordedRuns(lesson: Lesson) throws {
-    let bugs = try Zoo(lesson: lesson, checkout: .own).bugs().map(\.id)
-    let runs = try BrokenRun.all(of: lesson, in: .own)
+    let bugs = try Zoo(lesson: lesson, checkout: .repository).bugs().map(\.id)
+    let runs = try BrokenRun.all(of: lesson, in: .repository)
     #expect(runs.count >= 5)
     #expect(runs.filter { !bugs.contains($0.bug) || !$0.recording.contains("\"is\":\"violation\"") }.map(\.bug) == [])
     #expect(BrokenRun.all(parsing: BrokenRun.text(of: runs)) == runs)

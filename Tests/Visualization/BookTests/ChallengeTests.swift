@@ -104,7 +104,7 @@ struct ChallengeTests {
 
   @Test("links of format 1 still win, including other schedules than the stored solutions")
   func links() throws {
-    let fixture = try Checkout.own.text(of: "Tests/Visualization/ViewerTests/Fixtures/challenge-links-1.txt")
+    let fixture = try Checkout.repository.text(of: "Tests/Visualization/ViewerTests/Fixtures/challenge-links-1.txt")
     let links = fixture.matches(of: /challenge=(.+)&v=1&moves=(.+)/)
     #expect(links.count == 12)
     for link in links {
@@ -122,7 +122,7 @@ struct ChallengeTests {
     ])
   func invalid(old: String, new: String, cause: String) throws {
     let path = "\(Lesson.challengeFolder)/1-old-vote.md"
-    let text = try Checkout.own.text(of: path).replacing(old, with: new)
+    let text = try Checkout.repository.text(of: path).replacing(old, with: new)
     let error = try #require(throws: CommandError.self) {
       try ChallengeFile(path: path, text: text, markdown: Markdown(references: References()))
     }

@@ -12,11 +12,11 @@ import Testing
 struct HandoutSiteTests {
   @Test(
     "it shows the included solution, and no withheld solution, student's code, known bug or later lesson",
-    .disabled(if: Checkout.own.isRejectedByGit, "git cannot read this checkout"))
+    .disabled(if: Checkout.repository.isRejectedByGit, "git cannot read this checkout"))
   func revealsNothing() throws {
-    let handout = try Handout(of: .own, selection: LabSelection(assigning: [Lesson.all[1]]))
+    let handout = try Handout(of: .repository, selection: LabSelection(assigning: [Lesson.all[1]]))
     let withheld = Lesson.all[1]
-    let solution = try Checkout.own.sources(in: withheld.sourceFolder)
+    let solution = try Checkout.repository.sources(in: withheld.sourceFolder)
     let pages = try withCheckout(of: []) { checkout in
       for file in handout.files { try checkout.write(file.text, to: file.path) }
       // The student has solved the lab, and has added code of their own.
@@ -61,9 +61,9 @@ struct HandoutSiteTests {
   }
 
   private func expectScenarioCodeOnlyForLesson1(in pages: [SitePage], of handout: Handout) {
-    #expect(!handout.files.contains { $0.path.hasPrefix("\(StoryFile.recordingFolder)/3-") })
-    let codeFiles = handout.files.map(\.path).filter { $0.hasPrefix(StoryFile.codeFolder) }
-    #expect(codeFiles == ["1-even-partition", "1-split-vote"].map { "\(StoryFile.codeFolder)/\($0).json" })
+    #expect(!handout.files.contains { $0.path.hasPrefix("\(ScenarioFile.recordingFolder)/3-") })
+    let codeFiles = handout.files.map(\.path).filter { $0.hasPrefix(ScenarioFile.codeFolder) }
+    #expect(codeFiles == ["1-even-partition", "1-split-vote"].map { "\(ScenarioFile.codeFolder)/\($0).json" })
     #expect(pages.names(containing: #"{\"is\":\"source\""#) == ["run-1-split-vote.html", "run-1-even-partition.html"])
   }
 

@@ -10,7 +10,7 @@ import Testing
 @Suite("A lesson's note", .deadline)
 struct LessonNoteTests {
   private func note(of lesson: Lesson) throws -> Note {
-    Note(path: lesson.note, text: try Checkout.own.text(of: lesson.note))
+    Note(path: lesson.note, text: try Checkout.repository.text(of: lesson.note))
   }
 
   /// The note's HTML before its code section, divided into what is visible at first and what is folded.

@@ -12,7 +12,7 @@ struct DocumentTests {
     let options = try Options(parsing: ["--story", "crash", "--format", "json"])
     let output = CapturedOutput()
     let passed = try DemoRunner(options, on: output.terminal).run(as: .json)
-    let documents = try output.results.split(separator: "\n").map { line in
+    let documents = try output.standardOutput.split(separator: "\n").map { line in
       try #require(try JSONSerialization.jsonObject(with: Data(line.utf8)) as? [String: Any])
     }
     #expect(passed)

@@ -157,8 +157,8 @@ struct LessonTests {
   func recordedRun() throws {
     let output = CapturedOutput()
     _ = try DemoRunner(Options(), on: output.terminal).run(as: .plain)
-    let file = Checkout.own.url("Notes/stories/demo-run.txt")
-    let isCurrent = try String(contentsOf: file, encoding: .utf8) == output.results
+    let file = Checkout.repository.url("Notes/stories/demo-run.txt")
+    let isCurrent = try String(contentsOf: file, encoding: .utf8) == output.standardOutput
     #expect(isCurrent, "regenerate it: swift run lab demo --plain > Notes/stories/demo-run.txt")
   }
 }

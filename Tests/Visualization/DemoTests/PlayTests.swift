@@ -16,7 +16,7 @@ struct PlayTests {
   private func plainOutput(of options: Options) throws -> (text: String, passed: Bool) {
     let output = CapturedOutput()
     let passed = try DemoRunner(options, on: output.terminal).run(as: .plain)
-    return (output.results, passed)
+    return (output.standardOutput, passed)
   }
 
   @Test("the output is determined by the seed and ends with the verdict")
@@ -95,9 +95,9 @@ struct PlayTests {
     var options = try Options(parsing: ["--seed", "7", "--story", "crash"])
     options.source = " --mine"
     try DemoRunner(options, on: output.terminal).report(Violation(.oneVote, "S1 votes twice."))
-    #expect(output.results.contains("One vote per term (§5.2, Figure 2) is violated."))
-    #expect(output.results.contains("S1 votes twice."))
-    #expect(output.results.contains("swift run lab demo --story crash --servers 5 --seed 7 --mine"))
+    #expect(output.standardOutput.contains("One vote per term (§5.2, Figure 2) is violated."))
+    #expect(output.standardOutput.contains("S1 votes twice."))
+    #expect(output.standardOutput.contains("swift run lab demo --story crash --servers 5 --seed 7 --mine"))
   }
 
   @Test("events are printed in chronological order", arguments: 1...6)

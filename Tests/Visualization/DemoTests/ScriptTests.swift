@@ -13,7 +13,7 @@ struct ScriptTests {
 
   private func run(_ path: String, lesson: Int) throws -> (succeeded: Bool, output: String) {
     let output = CapturedOutput()
-    return (try ScriptRunner(path: path, lesson: lesson).run(on: output.terminal), output.results)
+    return (try ScriptRunner(path: path, lesson: lesson).run(on: output.terminal), output.standardOutput)
   }
 
   private func run(text: String, lesson: Int = 1) throws -> (succeeded: Bool, output: String) {
@@ -25,7 +25,7 @@ struct ScriptTests {
 
   @Test("the lesson on the command line selects the servers", arguments: [(5, "follower"), (7, "leader")])
   func selectsServers(lesson: Int, role: String) throws {
-    let result = try run(Checkout.own.url("Notes/stories/5-disruptive-server.md").path, lesson: lesson)
+    let result = try run(Checkout.repository.url("Notes/stories/5-disruptive-server.md").path, lesson: lesson)
     #expect(result.succeeded)
     let finalState = try #require(result.output.lines.last { $0.hasPrefix("  S1 ") })
     #expect(finalState.hasPrefix("  S1 \(role)"))

@@ -39,8 +39,8 @@ struct QuizTests {
       ["9", "yes"] + [question.answers.firstIndex(of: question.correct).map { "\($0 + 1)" } ?? ""]
     }
     #expect(try quiz.run(on: output.terminal) { answers.removeFirst() } == Quiz.size)
-    #expect(output.results.contains("You answered 8 of 8 correctly."))
-    #expect(output.results.contains("Enter a number from 1 to 2."))
+    #expect(output.standardOutput.contains("You answered 8 of 8 correctly."))
+    #expect(output.standardOutput.contains("Enter a number from 1 to 2."))
     #expect(try quiz.run(on: output.terminal) { nil } == nil)
   }
 

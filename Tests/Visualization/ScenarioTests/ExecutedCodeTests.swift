@@ -26,15 +26,15 @@ struct ExecutedCodeTests {
     """
 
   private func executedCode(_ name: String) throws -> PageCode {
-    let file = try #require(try StoryFile(at: "\(StoryFile.folder)/\(name).md", in: .own))
-    return try PageCode(#require(file.code(in: .own, TokenizedFiles(in: .own))))
+    let file = try #require(try ScenarioFile(at: "\(ScenarioFile.folder)/\(name).md", in: .repository))
+    return try PageCode(#require(file.code(in: .repository, TokenizedFiles(in: .repository))))
   }
 
   /// Reads the fixture of format 1 for a version of its source file, after editing the fixture.
   private func fixture(
     source: String = voter, recording: String = recording, replacing old: String = "", with new: String = ""
   ) throws -> CodeListing? {
-    let json = try Checkout.own.text(of: "Tests/Visualization/ScenarioTests/Fixtures/executed-code-1.json")
+    let json = try Checkout.repository.text(of: "Tests/Visualization/ScenarioTests/Fixtures/executed-code-1.json")
     let edited = old.isEmpty ? json : json.replacing(old, with: new)
     let code = try JSONDecoder().decode(ExecutedCode.self, from: Data(edited.utf8))
     return try withCheckout(of: []) { checkout in
@@ -45,12 +45,12 @@ struct ExecutedCodeTests {
 
   @Test("each committed code file belongs to its scenario's recording and to the solutions")
   func committedFiles() throws {
-    let sources = TokenizedFiles(in: .own)
-    let upToDateScenarios = try StoryFile.all(of: .own).filter { $0.code(in: .own, sources) != nil }
-    let outdated = Set(Checkout.own.files(below: StoryFile.codeFolder))
-      .subtracting(upToDateScenarios.map { StoryFile.codePath(of: $0.path) })
+    let sources = TokenizedFiles(in: .repository)
+    let upToDateScenarios = try ScenarioFile.all(of: .repository).filter { $0.code(in: .repository, sources) != nil }
+    let outdated = Set(Checkout.repository.files(below: ScenarioFile.codeFolder))
+      .subtracting(upToDateScenarios.map { ScenarioFile.codePath(of: $0.path) })
     #expect(
-      outdated.isEmpty, "Delete those of removed scenarios. Regenerate the others with `\(StoryFile.codeCommand)`.")
+      outdated.isEmpty, "Delete those of removed scenarios. Regenerate the others with `\(ScenarioFile.codeCommand)`.")
   }
 
   @Test("a granted vote passes every guard, and a second vote in the term stops at the second one")

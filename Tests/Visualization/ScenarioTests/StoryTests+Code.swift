@@ -21,11 +21,11 @@ extension StoryTests {
       let program = try InstrumentedProgram(#require(Self.testProgram), profile: profile, toolchain: .find())
       // Otherwise, a lazy global's initializer would count for whichever scenario happens to run first.
       for path in Self.paths { _ = try Self.run(path) }
-      for scenario in try StoryFile.all(of: .own) {
+      for scenario in try ScenarioFile.all(of: .repository) {
         let run = try Self.run(scenario.path, counters: CounterReadings { Array(counters) })
-        let recording = CounterRecording(StoryFile.heading(for: scenario.text) + run.recording)
-        let evaluation = CoverageEvaluation(of: program, in: .own) { Self.origin(of: $0, in: scenario) }
-        try expectCurrent(evaluation.executedCode(in: recording), at: StoryFile.codePath(of: scenario.path))
+        let recording = CounterRecording(ScenarioFile.heading(for: scenario.text) + run.recording)
+        let evaluation = CoverageEvaluation(of: program, in: .repository) { Self.origin(of: $0, in: scenario) }
+        try expectCurrent(evaluation.executedCode(in: recording), at: ScenarioFile.codePath(of: scenario.path))
       }
     }
   }
@@ -34,7 +34,7 @@ extension StoryTests {
   func counterRecords() throws {
     let readCount = Atomic<UInt64>(0)
     let counters = CounterReadings { [7, readCount.add(1, ordering: .relaxed).newValue] }
-    let path = "\(StoryFile.folder)/6-lost-response.md"
+    let path = "\(ScenarioFile.folder)/6-lost-response.md"
     let recording = try Self.run(path, counters: counters).recording
     let handledEventCount = recording.lines.count { $0.contains(/^\{"is":"(start|receive|timeout|event|call)"/) }
     #expect(recording.lines.count { $0 == #"{"is":"counters","increments":[1,1]}"# } == handledEventCount)
@@ -43,14 +43,14 @@ extension StoryTests {
 
   private func expectCurrent(_ code: ExecutedCode, at path: String) throws {
     let json = try code.jsonLine() + "\n"
-    if Self.isUpdating { try Checkout.own.write(json, to: path) }
-    let isCurrent = (try? Checkout.own.text(of: path)) == json
-    #expect(isCurrent, "\(path) is out of date. Regenerate it with `\(StoryFile.codeCommand)`.")
+    if Self.isUpdating { try Checkout.repository.write(json, to: path) }
+    let isCurrent = (try? Checkout.repository.text(of: path)) == json
+    #expect(isCurrent, "\(path) is out of date. Regenerate it with `\(ScenarioFile.codeCommand)`.")
   }
 
   /// Classifies a function as for a student who has filled in the holes. A deliberate flaw counts as the lesson's.
-  private static func origin(of function: SourceFunction, in scenario: StoryFile) -> FaultLocator.Origin {
-    let path = function.path(in: Checkout.own.root)
+  private static func origin(of function: SourceFunction, in scenario: ScenarioFile) -> FaultLocator.Origin {
+    let path = function.path(in: Checkout.repository.root)
     guard let lesson = Lesson.all.first(where: { path.hasPrefix($0.sourceFolder + "/") }) else {
       return path.hasSuffix("/Lesson\(scenario.lesson).swift") ? .lesson : .given
     }

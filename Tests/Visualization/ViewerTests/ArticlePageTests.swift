@@ -107,7 +107,7 @@ struct ArticlePageTests {
     try withCheckout(of: []) { site in
       let link = SiteLink(address: Self.article.name, title: Self.article.title)
       let index = try SearchIndex(pages: [link], glossary: nil, articles: [Self.article], sources: []).script()
-      for file in try SitePage.assets(in: .own) + [index] { try site.write(file.html, to: file.name) }
+      for file in try SitePage.assets(in: .repository) + [index] { try site.write(file.html, to: file.name) }
       // The browser opens a copy of the page in another folder.
       let page = ArticleLayout(bar: SiteBar(lessons: []), readingOrder: []).page(of: Self.article).html
         .replacing("<head>", with: "<head><base href=\"\(site.url("a.html").absoluteString)\">")

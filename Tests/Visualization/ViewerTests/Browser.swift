@@ -64,7 +64,7 @@ struct Browser {
   /// Opens a viewer page with this content, and returns the outcome of the steps.
   func run(_ steps: String, _ content: ViewerPage.Content, link: String = "", options: [String] = []) throws -> String {
     try withCheckout(of: []) { folder in
-      try ViewerPage(title: "A run", content: content).write(to: folder.url("run.html"), in: .own)
+      try ViewerPage(title: "A run", content: content).write(to: folder.url("run.html"), in: .repository)
       return try run(steps, in: folder.url("run.html"), link: link, options: options)
     }
   }

@@ -8,7 +8,7 @@ import Testing
   .browser,
   .enabled(if: GeneratedSite.folder != nil, "RAFTLABS_SITE names no site"))
 struct ChallengePageTests {
-  private static let names = Checkout.own.files(in: Lesson.challengeFolder, endingIn: ".md").map {
+  private static let names = Checkout.repository.files(in: Lesson.challengeFolder, endingIn: ".md").map {
     String($0.dropLast(".md".count))
   }
 

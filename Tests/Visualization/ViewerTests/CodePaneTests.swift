@@ -18,9 +18,9 @@ struct CodePaneTests {
     """
 
   /// Reads a scenario file, and annotates its recording with the code that each event executed.
-  private func scenario(_ name: String, warning: String? = "Spoilers.") throws -> StoryFile {
-    var file = try #require(try StoryFile(at: "\(StoryFile.folder)/\(name).md", in: .own))
-    var listing = try #require(file.code(in: .own, TokenizedFiles(in: .own)))
+  private func scenario(_ name: String, warning: String? = "Spoilers.") throws -> ScenarioFile {
+    var file = try #require(try ScenarioFile(at: "\(ScenarioFile.folder)/\(name).md", in: .repository))
+    var listing = try #require(file.code(in: .repository, TokenizedFiles(in: .repository)))
     listing.warning = warning
     file.recording = try listing.annotatedRecording()
     return file
@@ -90,7 +90,7 @@ struct CodePaneTests {
         }
       }
       """
-    let scenarios = try Checkout.own.files(in: StoryFile.codeFolder, endingIn: ".json")
+    let scenarios = try Checkout.repository.files(in: ScenarioFile.codeFolder, endingIn: ".json")
       .map { try scenario(String($0.dropLast(".json".count))) }
     let outcome = try #require(Browser.installed)
       .run(

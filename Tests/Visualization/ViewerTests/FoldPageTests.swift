@@ -69,7 +69,7 @@ struct FoldPageTests {
   }
 
   private func run(_ steps: String, in page: Markup, script: String, link: String) throws -> String {
-    let code = try Checkout.own.text(of: "\(Layout.folder(of: "book"))/Assets/\(script)")
+    let code = try Checkout.repository.text(of: "\(Layout.folder(of: "book"))/Assets/\(script)")
     return try withCheckout(of: []) { folder in
       try folder.write("\(page.text)<script id=\"behavior\">\(code)</script>", to: "folds.html")
       return try #require(Browser.installed).run(steps, in: folder.url("folds.html"), link: link)

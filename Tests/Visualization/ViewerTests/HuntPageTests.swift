@@ -51,7 +51,8 @@ struct HuntPageTests {
   private func outcome(of steps: String) throws -> String {
     try withCheckout(of: []) { folder in
       try folder.write(
-        "\(Self.page)<script>\(Checkout.own.text(of: "Sources/Visualization/book/hunt.js"))</script>", to: "hunt.html")
+        "\(Self.page)<script>\(Checkout.repository.text(of: "Sources/Visualization/book/hunt.js"))</script>",
+        to: "hunt.html")
       return try #require(Browser.installed).run(steps, in: folder.url("hunt.html"))
     }
   }

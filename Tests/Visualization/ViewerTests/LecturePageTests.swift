@@ -59,11 +59,11 @@ struct LecturePageTests {
       await ready(() => count(".playing"));
       """
     try withCheckout(of: []) { checkout in
-      let file = try #require(try StoryFile(at: "\(StoryFile.folder)/10-move.md", in: .own))
+      let file = try #require(try ScenarioFile(at: "\(ScenarioFile.folder)/10-move.md", in: .repository))
       #expect(!file.readableText.contains("<!--"))
       try checkout.write(file.text.replacing("highlight:", with: "highlight: S9:<b>,\n"), to: file.path)
-      try checkout.write(file.recording ?? "", to: StoryFile.recordingPath(of: file.path))
-      let content = try Playgrounds(.story, stories: StoryFile.all(of: checkout)).content
+      try checkout.write(file.recording ?? "", to: ScenarioFile.recordingPath(of: file.path))
+      let content = try Playgrounds(.story, stories: ScenarioFile.all(of: checkout)).content
       #expect(try #require(Browser.installed).run(steps, content) == "passed")
     }
   }

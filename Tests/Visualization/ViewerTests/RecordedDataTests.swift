@@ -60,7 +60,9 @@ struct RecordedDataTests {
     let start = lesson == 10 ? ["bootstrap S1"] : ["start all", "fire S1 election", "deliver all"]
     let calls = ["conflict", "refused", "redirect"].flatMap { ["put \(target) \($0)", "get \(target)", "run 200"] }
     let script = "Lesson \(lesson), 3 servers, seed 1.\n```\n\((start + calls).map { "> \($0)\n" }.joined())```"
-    let lines = try #require(Story(script)).run().recording.split(separator: "\n").filter { $0.hasPrefix("{") }
+    let lines = try #require(NarratedScenario(script)).run().recording.split(separator: "\n").filter {
+      $0.hasPrefix("{")
+    }
     let steps = """
       const run = new Run(text("#run"));
       const appearances = [...run.messages.values()].map(message => lookOf(message, run));
@@ -80,7 +82,7 @@ struct RecordedDataTests {
       ("10-copy-and-switch", "Install 1", "answered,answered,answered"),
     ])
   func oldRecording(name: String, label: String, results: String) throws {
-    let recording = try Checkout.own.text(of: "Tests/Visualization/ViewerTests/Fixtures/\(name)-4.jsonl")
+    let recording = try Checkout.repository.text(of: "Tests/Visualization/ViewerTests/Fixtures/\(name)-4.jsonl")
     let steps = """
       const run = new Run(text("#run"));
       expect([...run.messages.values()].some(message => lookOf(message, run).label === "\(label)"), true, "the label");

@@ -96,7 +96,7 @@ struct RunPageTests {
 
   @Test("a recording of another protocol that has no presentation still opens, without Raft's terminology")
   func withoutPresentation() throws {
-    let recording = try Checkout.own.text(of: "Tests/Visualization/ViewerTests/Fixtures/quorum-journal-3.jsonl")
+    let recording = try Checkout.repository.text(of: "Tests/Visualization/ViewerTests/Fixtures/quorum-journal-3.jsonl")
     let steps = """
       await finished();
       expect(document.querySelector("[data-server]").getAttribute("aria-label"), "S1 epoch 2 journal node", "a node");

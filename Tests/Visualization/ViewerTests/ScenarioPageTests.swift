@@ -16,7 +16,7 @@ struct ScenarioPageTests {
     """
 
   private func runSteps(
-    _ steps: String, _ presentation: Playgrounds.Presentation, _ scenarios: [StoryFile], link: String = "",
+    _ steps: String, _ presentation: Playgrounds.Presentation, _ scenarios: [ScenarioFile], link: String = "",
     options: [String] = []
   ) throws {
     let content = try Playgrounds(presentation, stories: scenarios, lessons: Lesson.all).content
@@ -24,8 +24,8 @@ struct ScenarioPageTests {
     #expect(outcome == "passed")
   }
 
-  private func scenarioFiles(_ names: String...) throws -> [StoryFile] {
-    try names.map { try #require(try StoryFile(at: "\(StoryFile.folder)/\($0).md", in: .own)) }
+  private func scenarioFiles(_ names: String...) throws -> [ScenarioFile] {
+    try names.map { try #require(try ScenarioFile(at: "\(ScenarioFile.folder)/\($0).md", in: .repository)) }
   }
 
   @Test("Figure 8 shows the paper's panels one click at a time, and Back and Forward move between them")
@@ -80,7 +80,7 @@ struct ScenarioPageTests {
 
   @Test("every scenario plays to its end, finds what it highlights, and has a violation only if it is about one")
   func allScenarios() throws {
-    let scenarios = try StoryFile.all(of: .own)
+    let scenarios = try ScenarioFile.all(of: .repository)
     let steps = """
       expect(document.querySelector(".without-servers").checkVisibility(), true, "the remark about live play");
       const menu = document.querySelector("[name=scene]");
@@ -212,8 +212,8 @@ struct ScenarioPageTests {
     try withCheckout(of: []) { checkout in
       let file = try scenarioFiles("tour/overview")[0]
       try checkout.write(file.text.replacing("Five", with: "</script><b>{{title}}"), to: file.path)
-      try checkout.write(file.recording ?? "", to: StoryFile.recordingPath(of: file.path))
-      try runSteps(steps, .loop, StoryFile.all(in: StoryFile.tourFolder, of: checkout))
+      try checkout.write(file.recording ?? "", to: ScenarioFile.recordingPath(of: file.path))
+      try runSteps(steps, .loop, ScenarioFile.all(in: ScenarioFile.tourFolder, of: checkout))
     }
   }
 }

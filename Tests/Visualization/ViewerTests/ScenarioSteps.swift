@@ -16,7 +16,7 @@ private let helpers = """
 
 /// Opens a page with all scenarios and no animation, and expects that the steps pass.
 func runScenarioSteps(_ steps: String, options: [String] = [], at location: SourceLocation = #_sourceLocation) throws {
-  let content = try Playgrounds(.playground, stories: StoryFile.all(of: .own), lessons: Lesson.all).content
+  let content = try Playgrounds(.playground, stories: ScenarioFile.all(of: .repository), lessons: Lesson.all).content
   let outcome = try #require(Browser.installed)
     .run(helpers + steps, content, options: options + ["--force-prefers-reduced-motion"])
   #expect(outcome == "passed", sourceLocation: location)

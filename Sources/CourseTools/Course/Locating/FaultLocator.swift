@@ -58,7 +58,7 @@ package struct FaultLocator {
   /// - Parameter folder: the folder that the paths in the stack are relative to.
   package func suspects(ofTerminated result: TestResult, stack: CallStack, in folder: URL) -> Suspects {
     let functions =
-      result.death?.kind == .trapped
+      result.termination?.kind == .trapped
       ? stack.frames.map { map.function(at: $0, in: folder) } : [map.loopingFunction(spinning: result.spinning)]
     let own = functions.compactMap(\.self).filter { origins[$0] != .given }
     return Elimination(Array(own.prefix(1))).suspects { _ in false }

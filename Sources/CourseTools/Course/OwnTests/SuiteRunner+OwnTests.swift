@@ -42,8 +42,8 @@ extension SuiteRunner {
       try merge([single.outputFile], into: request.outputFile, appending: true)
       guard process.results.isEmpty else { return process.results }
       guard process.exitStatus == .exited(0) else {
-        let termination = Termination(kind: .exited, words: "ended before the test could start: \(process.outputTail)")
-        return [TestResult(test: test, title: "", points: 0, section: "", death: termination)]
+        let termination = Termination(kind: .exited, reason: "ended before the test could start: \(process.outputTail)")
+        return [TestResult(test: test, title: "", points: 0, section: "", termination: termination)]
       }
       terminal.printStatus("Skipped \(test), which is disabled.")
       return []

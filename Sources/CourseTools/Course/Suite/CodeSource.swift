@@ -5,7 +5,7 @@ package enum CodeSource: String, Codable, Sendable {
   /// The student's code for this lesson, with the reference solutions for earlier lessons.
   case labs
   /// The student's code for this lesson and all earlier ones.
-  case ownStack
+  case allLabs = "ownStack"
   /// Like `labs`, but with the student's latest open-form Raft server in place of this lesson's.
   case latest
   /// The reference solution in `Sources/`.
@@ -20,7 +20,7 @@ extension CodeSource {
   package var option: String {
     switch self {
     case .labs: ""
-    case .ownStack: " --mine"
+    case .allLabs: " --mine"
     case .latest: " --latest"
     case .reference: " --reference"
     }
@@ -30,7 +30,7 @@ extension CodeSource {
   package func ownLessons(for lesson: Lesson) -> [Lesson] {
     switch self {
     case .labs, .latest: [lesson]
-    case .ownStack: lesson.stack
+    case .allLabs: lesson.stack
     case .reference: []
     }
   }
@@ -49,7 +49,7 @@ extension CodeSource {
 extension Arguments {
   /// The source that the flags `--mine`, `--latest` and `--reference` select.
   package func source() throws -> CodeSource {
-    let given = [CodeSource.ownStack, .latest, .reference].filter { has($0.option.trimmed) }
+    let given = [CodeSource.allLabs, .latest, .reference].filter { has($0.option.trimmed) }
     guard given.count <= 1 else {
       throw CommandError.usage("\(listed(given.map(\.option.trimmed))) cannot be combined")
     }

@@ -32,8 +32,8 @@ extension Failure {
   var rank: FailureRank {
     FailureRank(
       isUnsafe: category == .safety || inconclusive == .hole, hasScriptedPeer: scriptedPeer != nil,
-      isHang: played == 0, isSymptom: run != nil && Self.symptoms.contains(property),
-      isRare: failing < played, isRandom: played > 1,
+      isHang: seedCount == 0, isSymptom: run != nil && Self.symptoms.contains(property),
+      isRare: failing < seedCount, isRandom: seedCount > 1,
       events: events, servers: run?.servers ?? 0)
   }
 }
@@ -53,7 +53,7 @@ extension TestResult {
 
   /// The run that shows the failure. There is none if the test simulates nothing, or if no single run is at fault.
   package var failingRun: Run? {
-    guard death == nil else { return lastRun }
+    guard termination == nil else { return lastRun }
     return shownFailure.flatMap { $0.property == "Coverage" ? nil : $0.run }
   }
 
@@ -61,7 +61,7 @@ extension TestResult {
   package var rank: FailureRank {
     if let failure = shownFailure { return failure.rank }
     let isLater = lastRun.map { $0.seed > 1 } ?? false
-    let isHang = death?.kind == .endless
+    let isHang = termination?.kind == .timedOut
     // Prefer a hang in a simulated run, because its trace shows the event that caused it.
     let servers = lastRun?.servers ?? (isHang ? .max : 0)
     return FailureRank(

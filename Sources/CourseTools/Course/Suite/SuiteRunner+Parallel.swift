@@ -106,5 +106,5 @@ extension SuiteRunner.RunRequest {
 }
 
 extension TestResult {
-  fileprivate var exceededLimit: Bool { [.endless, .memory, .crowded].contains(death?.kind) }
+  fileprivate var exceededLimit: Bool { [.timedOut, .memory, .resourceLimit].contains(termination?.kind) }
 }

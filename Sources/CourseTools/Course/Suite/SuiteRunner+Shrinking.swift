@@ -4,7 +4,7 @@ extension SuiteRunner {
   ///
   /// This is a separate step, so that only the failure that a user will read costs any time.
   package func shrinking(_ result: TestResult) throws -> TestResult? {
-    guard result.death == nil, let original = result.shownFailure, original.diagnosis?.canShrink == true else {
+    guard result.termination == nil, let original = result.shownFailure, original.diagnosis?.canShrink == true else {
       return nil
     }
     defer { terminal.endProgress() }
@@ -16,7 +16,7 @@ extension SuiteRunner {
       let index = result.failures.firstIndex(of: original)
     else { return nil }
     shrunk.failing = original.failing
-    shrunk.played = original.played
+    shrunk.seedCount = original.seedCount
     var result = result
     result.failures[index] = shrunk
     return result

@@ -100,12 +100,12 @@ package struct SuiteRunner: Sendable {
       outcome.results += added
       if request.isSettled(with: added) { return outcome }
       // If one test hangs, many others probably will, so shorten the time limit.
-      if added.contains(where: { $0.death?.kind == .endless }) {
+      if added.contains(where: { $0.termination?.kind == .timedOut }) {
         request.options.timeLimit = max(2, request.options.timeLimit / 4)
       }
       let remaining = total.map { $0 - request.skipped.count - outcome.results.count } ?? 0
       if process.killReason == .deadline { outcome.stopReason = .time }
-      let hangs = outcome.results.count { $0.death?.kind == .endless || $0.death?.kind == .crowded }
+      let hangs = outcome.results.count { $0.termination?.kind == .timedOut || $0.termination?.kind == .resourceLimit }
       if outcome.stopReason == nil, hangs >= request.maxHangs { outcome.stopReason = .hangs(hangs) }
       // A process may also exit between two tests, and leave the remaining ones unrun.
       if (process.terminatedEarly || remaining > 0) && !added.isEmpty && outcome.stopReason == nil { continue }

@@ -39,7 +39,7 @@ package struct TestProcessResult {
 
   /// Whether the process terminated before its tests finished.
   package var terminatedEarly: Bool {
-    killReason != nil || isForged || signal != nil || results.contains { $0.death != nil }
+    killReason != nil || isForged || signal != nil || results.contains { $0.termination != nil }
   }
 
   /// Whether something other than the monitor killed the process, such as the kernel for lack of memory.
@@ -48,21 +48,22 @@ package struct TestProcessResult {
   /// The cause to report for a test that was running when the process terminated; nil if the test was not at fault.
   var cause: Termination? {
     switch (killReason, signal) {
-    case (.unresponsive(let seconds), _): Termination(kind: .endless, words: "did not finish within \(seconds) s")
-    case (.memory(let mebibytes), _): Termination(kind: .memory, words: "used more than \(mebibytes) MiB of memory")
-    case (.taskLimit(let limit), _): Termination(kind: .crowded, words: "started more than \(limit)")
-    case (.disk(let mebibytes), _): Termination(kind: .crowded, words: "wrote more than \(mebibytes) MiB to disk")
-    case (.deadline, _): Termination(kind: .endless, words: "was still running when the overall time limit expired")
+    case (.unresponsive(let seconds), _): Termination(kind: .timedOut, reason: "did not finish within \(seconds) s")
+    case (.memory(let mebibytes), _): Termination(kind: .memory, reason: "used more than \(mebibytes) MiB of memory")
+    case (.taskLimit(let limit), _): Termination(kind: .resourceLimit, reason: "started more than \(limit)")
+    case (.disk(let mebibytes), _):
+      Termination(kind: .resourceLimit, reason: "wrote more than \(mebibytes) MiB to disk")
+    case (.deadline, _): Termination(kind: .timedOut, reason: "was still running when the overall time limit expired")
     case (.forged, _): Self.forgery
     case (.settled, _), (.stalled, _): nil
     case (nil, _) where isForged: Self.forgery
     case (nil, let signal?):
-      Termination(kind: .trapped, words: "trapped: \(fatalError ?? Self.description(for: signal))")
-    case (nil, nil): Termination(kind: .exited, words: "called exit")
+      Termination(kind: .trapped, reason: "trapped: \(fatalError ?? Self.description(for: signal))")
+    case (nil, nil): Termination(kind: .exited, reason: "called exit")
     }
   }
 
-  private static let forgery = Termination(kind: .forged, words: "tampered with the test results")
+  private static let forgery = Termination(kind: .forged, reason: "tampered with the test results")
 
   /// The signal that killed the tests. A supervisor adds 128 to it in its exit code, and `swift test` prints it.
   private var signal: Int32? {

@@ -32,14 +32,14 @@ extension TestResult {
       case .executed(let counters): results[test]?.executed.formUnion(counters)
       case .spinning(let counters): results[test]?.spinning = counters
       case .status(let text): results[test]?.status = text
-      case .stopped(let termination): results[test]?.death = termination
+      case .stopped(let termination): results[test]?.termination = termination
       case .ended(let seconds):
         results[test]?.seconds += seconds
         open[test, default: 0] -= 1
       }
     }
-    for (test, count) in open where count > 0 && results[test]?.death == nil {
-      results[test]?.death = cause
+    for (test, count) in open where count > 0 && results[test]?.termination == nil {
+      results[test]?.termination = cause
     }
     for test in order { results[test]?.digests.sort() }
     return order.compactMap { results[$0] }

@@ -26,7 +26,7 @@ package struct TestResult: Codable, Equatable, Sendable {
   /// The main events of `lastRun`, if it was traced and passed.
   package var timeline: [Diagnosis.Event]?
   /// The reason why the test did not finish, if any.
-  package var death: Termination?
+  package var termination: Termination?
   /// Explains the input of the last run, if a working cluster may never produce it.
   package var foreignInput: String?
   /// The coverage counters that the test incremented, if the code under test is instrumented.
@@ -58,7 +58,7 @@ package struct TestResult: Codable, Equatable, Sendable {
     return seeds > 1 ? .random : .script
   }
 
-  package var passed: Bool { failures.isEmpty && death == nil }
+  package var passed: Bool { failures.isEmpty && termination == nil }
 
   /// The outcome of a test.
   package enum Verdict: String, Encodable {
@@ -69,14 +69,14 @@ package struct TestResult: Codable, Equatable, Sendable {
 
   package var verdict: Verdict {
     if passed { return .passed }
-    return hasConclusiveFailure || death != nil ? .failed : .open
+    return hasConclusiveFailure || termination != nil ? .failed : .open
   }
 
   /// The points that it earns.
   package var earned: Int { passed ? points : 0 }
 
   /// A one-line description of the failure.
-  package var headline: String? { shownFailure?.headline ?? death?.words }
+  package var headline: String? { shownFailure?.headline ?? termination?.reason }
 
   /// The title of the failed check, if it has its own, or else of the test.
   package var shownTitle: String { shownFailure?.title ?? title }
@@ -86,7 +86,7 @@ package struct TestResult: Codable, Equatable, Sendable {
 
   /// The category of its termination, if any. A trap or a hang prevents progress, unless foreign input preceded it.
   package var terminationCategory: Failure.Category? {
-    death.map { foreignInput == nil || $0.kind == .forged ? .progress : .convention }
+    termination.map { foreignInput == nil || $0.kind == .forged ? .progress : .convention }
   }
 
   /// The categories of its failures.
@@ -96,7 +96,7 @@ package struct TestResult: Codable, Equatable, Sendable {
   package var category: Failure.Category? { Failure.Category.allCases.first(where: categories.contains) }
 
   /// The names of the rules that were broken.
-  package var properties: [String] { failures.map(\.property) + (death.map { [$0.property] } ?? []) }
+  package var properties: [String] { failures.map(\.property) + (termination.map { [$0.property] } ?? []) }
 }
 
 extension Termination {
@@ -105,7 +105,7 @@ extension Termination {
     switch kind {
     case .trapped: "Trap"
     case .exited: "Exit"
-    case .endless, .crowded: "Termination"
+    case .timedOut, .resourceLimit: "Termination"
     case .memory: "Memory"
     case .forged: "Forgery"
     }

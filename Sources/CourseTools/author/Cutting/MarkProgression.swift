@@ -56,7 +56,7 @@ extension TestResult {
     guard holes.contains(hole) else { return self }
     var result = self
     result.failures = []
-    result.death = Termination(kind: .trapped, words: "trapped")
+    result.termination = Termination(kind: .trapped, reason: "trapped")
     return result
   }
 }

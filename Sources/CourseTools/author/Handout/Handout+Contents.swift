@@ -32,7 +32,7 @@ extension Handout {
       guard Lesson.all.filter({ $0.owns(path) }).allSatisfy(selection.lessons.contains) else { return false }
       guard !Lesson.all.contains(where: { isWithheld(path, of: $0) }) else { return false }
       guard path != Handout.legacyRecord, hasCluster || path != "Notes/guides/cluster.md" else { return false }
-      if path.hasPrefix(StoryFile.codeFolder + "/") { return hasSolutions(forScenarioCode: path) }
+      if path.hasPrefix(ScenarioFile.codeFolder + "/") { return hasSolutions(forScenarioCode: path) }
       let folders = path.split(separator: "/").map(String.init)
       return switch folders[0] {
       case "Sources": Layout.module(containing: path).map(isHandedOut) ?? (path != "Sources/README.md")
@@ -53,7 +53,7 @@ extension Handout {
     /// Whether all the code that a scenario can execute is handed out. Its code file outlines that code.
     private func hasSolutions(forScenarioCode path: String) -> Bool {
       selection.solutions.contains {
-        path.hasPrefix("\(StoryFile.codeFolder)/\($0.number)-") && $0.stack.allSatisfy(selection.solutions.contains)
+        path.hasPrefix("\(ScenarioFile.codeFolder)/\($0.number)-") && $0.stack.allSatisfy(selection.solutions.contains)
       }
     }
 

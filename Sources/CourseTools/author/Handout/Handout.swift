@@ -136,7 +136,7 @@ extension Lesson {
   func owns(_ path: String) -> Bool {
     [labFolder, testFolder, emptyServerFolder].contains { path.hasPrefix($0 + "/") }
       || [note, hints, searchPresets].contains(path)
-      || [StoryFile.folder, StoryFile.recordingFolder, Lesson.figureFolder].contains {
+      || [ScenarioFile.folder, ScenarioFile.recordingFolder, Lesson.figureFolder].contains {
         path.hasPrefix("\($0)/\(number)-")
       }
   }

@@ -18,7 +18,7 @@ struct BugReport: Sendable {
   init?(of bug: Bug, from results: [TestResult], shown: ShownFailure? = nil) {
     guard bug.equivalence == nil, let focus = results.reportedFailure else { return nil }
     self.bug = bug
-    let rule = focus.shownFailure?.property ?? focus.death?.property ?? ""
+    let rule = focus.shownFailure?.property ?? focus.termination?.property ?? ""
     firstFailure = "\(focus.test): \(rule)"
     namesRule = bug.isNamed(by: [rule])
     failing = Set(results.filter { !$0.passed }.map(\.test))

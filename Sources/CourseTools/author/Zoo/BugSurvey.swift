@@ -87,7 +87,7 @@ struct BugSurvey {
 
   /// Shrinks the shortest and the longest of the runs that the failing tests would report.
   private static func shrink(_ results: [TestResult], with runner: SuiteRunner) throws -> Observation {
-    let candidates = results.filter { $0.death == nil && $0.shownFailure?.diagnosis?.canShrink == true }
+    let candidates = results.filter { $0.termination == nil && $0.shownFailure?.diagnosis?.canShrink == true }
       .sorted { $0.shownFailure?.events ?? 0 < $1.shownFailure?.events ?? 0 }
     var observation = Observation()
     var parts = [String]()

@@ -90,7 +90,7 @@ struct FaultySolution: Sendable {
   private func causes(of failure: TestResult, among bugs: [Bug], _ runner: inout BugRunner) throws -> [Bug] {
     func occurs(with bugs: [Bug]) throws -> Bool {
       try results(with: bugs, on: .only(failure.test), &runner).contains { result in
-        guard failure.death == nil else { return result.death?.kind == failure.death?.kind }
+        guard failure.termination == nil else { return result.termination?.kind == failure.termination?.kind }
         return result.failures.contains { $0.headline == failure.headline }
       }
     }

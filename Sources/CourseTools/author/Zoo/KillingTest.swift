@@ -34,9 +34,9 @@ struct KillingTest: Equatable, Sendable {
     let failures = result.failures.filter { bug.isNamed(by: [$0.property]) }.map { failure in
       let section = failure.section.isEmpty ? "" : " (\(failure.section))"
       return KillingTest(
-        test: result.test, property: failure.property + section, failing: failure.failing, seedCount: failure.played)
+        test: result.test, property: failure.property + section, failing: failure.failing, seedCount: failure.seedCount)
     }
-    guard let termination = result.death, bug.isNamed(by: [termination.property]) else { return failures }
+    guard let termination = result.termination, bug.isNamed(by: [termination.property]) else { return failures }
     // The process terminates on the first failing seed. Seeds start at 1.
     let seedCount = result.lastRun.map { Int(clamping: max(1, $0.seed)) } ?? 1
     return failures + [KillingTest(test: result.test, property: termination.property, failing: 1, seedCount: seedCount)]

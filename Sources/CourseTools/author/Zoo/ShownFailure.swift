@@ -19,7 +19,7 @@ struct ShownFailure: Sendable {
     lessons = bugs.allSatisfy(zoo.isInLesson) ? [zoo.lesson] : zoo.lesson.stack
     guard let map = try runner.counterMap() else { return }
     let locator = FaultLocator(results, isWholeSuite: true, map: map, origin: origin)
-    guard result.death != nil else {
+    guard result.termination != nil else {
       suspects = locator.suspects(of: result)
       return
     }

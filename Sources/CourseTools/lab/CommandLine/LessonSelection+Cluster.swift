@@ -13,7 +13,7 @@ extension LessonSelection {
     let checkout = context.checkout
     let solved = clusterLessons.prefix { checkout.exists($0.sourceFolder) }
     let lacksSolutions = solved.count < clusterLessons.count
-    guard source == .ownStack || (source == .labs && lacksSolutions) else {
+    guard source == .allLabs || (source == .labs && lacksSolutions) else {
       for lesson in wrapperLessons + [named].compactMap(\.self) { try context.require(lesson, from: .reference) }
       return LessonSelection(lesson: solved.last ?? wrapperLessons[0], own: [], extras: Array(solved))
     }
@@ -28,7 +28,7 @@ extension LessonSelection {
     }
     let lessonsUpToSelected = clusterLessons.prefix { $0 != lesson } + [lesson]
     let built = clusterLessons.filter((lessonsUpToSelected + wrapperLessons + withheld.withPrerequisites).contains)
-    let wanted = lessonsUpToSelected.filter { written.contains($0) || ($0 == lesson && source == .ownStack) }
+    let wanted = lessonsUpToSelected.filter { written.contains($0) || ($0 == lesson && source == .allLabs) }
     let own = checkout.usableLabs(Array(wanted), among: built)
     return LessonSelection(lesson: lesson, own: own, wrappers: wrapperLessons, extras: built)
   }

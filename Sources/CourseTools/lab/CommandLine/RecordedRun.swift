@@ -2,10 +2,10 @@ import Console
 import Course
 import Foundation
 
-/// A recording of the demo or of a narrated scenario (a `StoryFile`), for students who have not written a server yet.
+/// A recording of the demo or of a narrated scenario (a `ScenarioFile`), for students who have not written a server yet.
 struct RecordedRun {
   /// The recording, which is the output of `swift run lab demo --plain`.
-  static let path = StoryFile.demoTranscript
+  static let path = ScenarioFile.demoTranscript
 
   /// The factor by which playback is slower than simulated time.
   private static let slowdownFactor = 10.0
@@ -36,7 +36,7 @@ struct RecordedRun {
   /// Prints the scenario that the arguments name, with its stored output. Returns false unless it is one of the
   /// lesson's scenarios and has been recorded.
   func printScenario(namedIn arguments: [String], of lesson: Lesson, because reason: String) throws -> Bool {
-    let scenarios = try StoryFile.all(of: context.checkout)
+    let scenarios = try ScenarioFile.all(of: context.checkout)
     let scenario = scenarios.first { scenario in arguments.contains { $0.hasSuffix(scenario.path) } }
     guard let scenario, scenario.lesson == lesson.number, scenario.recording != nil else { return false }
     explain(reason)

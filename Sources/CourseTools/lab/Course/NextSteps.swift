@@ -22,7 +22,7 @@ struct NextSteps {
     if let hole = openHoles.first {
       return "Next: \(hole.task). No test reached it, but it is still open."
     }
-    let steps = seedSteps + ownStackSteps + demoSteps + clusterSteps + readingSteps + questionSteps + nextLessonSteps
+    let steps = seedSteps + allLabsSteps + demoSteps + clusterSteps + readingSteps + questionSteps + nextLessonSteps
     let isLast = lesson == Lesson.required.last
     let title = "Lesson \(lesson.number) is done\(isLast ? ", and you have built Raft. You can also" : ". Next steps"):"
     return ([title] + steps.map { "  - \($0)" }).joined(separator: "\n")
@@ -44,13 +44,13 @@ struct NextSteps {
   }
 
   /// Suggests `--mine` if the run used the reference solutions for earlier lessons that the student has finished.
-  private var ownStackSteps: [String] {
-    let earlier = CodeSource.ownStack.ownLessons(for: lesson).dropLast()
+  private var allLabsSteps: [String] {
+    let earlier = CodeSource.allLabs.ownLessons(for: lesson).dropLast()
     let usesOwnStack = checkout.ownLessons(for: lesson, source) == lesson.stack
     guard !usesOwnStack, earlier.allSatisfy(checkout.hasLab), earlier.allSatisfy(isWritten),
-      checkout.ownLessons(for: lesson, .ownStack) == lesson.stack
+      checkout.ownLessons(for: lesson, .allLabs) == lesson.stack
     else { return [] }
-    return ["Test on top of your own earlier lessons: \(command)\(CodeSource.ownStack.option)"]
+    return ["Test on top of your own earlier lessons: \(command)\(CodeSource.allLabs.option)"]
   }
 
   /// Suggests ways to watch the student's servers run.

@@ -52,7 +52,7 @@ struct SearchCommand: Command {
   }
 
   private func show(_ report: SearchReport, with runner: SuiteRunner, in context: Context) throws -> Bool {
-    if opensPlayer, let finding = report.finding, finding.death == nil, finding.shownFailure?.run != nil {
+    if opensPlayer, let finding = report.finding, finding.termination == nil, finding.shownFailure?.run != nil {
       var runRequest = self.runRequest(of: finding.test)
       runRequest.options.shrinks = finding.shownFailure?.diagnosis?.shrinking != nil
       try runner.play(runRequest, isFailing: true, verdict: "")

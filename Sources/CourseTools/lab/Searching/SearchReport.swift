@@ -44,7 +44,7 @@ struct SearchReport {
   private func elements(of finding: TestResult) -> [FittedReport.Element] {
     let summary = FailureSummary(result: finding, postMortem: postMortem, terminal: terminal)
     let rest = skipped.isEmpty ? "" : " Not searched: \(skipped.joined(separator: ", "))."
-    let status = finding.death == nil ? finding.status : ""
+    let status = finding.termination == nil ? finding.status : ""
     let hole = finding.verdict == .open ? finding.holes.min(by: OpenHole.precedes) : nil
     let next = hole.map { "The search reached an open hole, so this result says nothing yet. Fill hole \($0) first." }
     return summary.elements + [
@@ -78,7 +78,7 @@ struct SearchReport {
     let presets = results.map {
       Document.Preset(
         preset: $0.shortName, title: $0.title, verdict: $0.verdict, coverage: $0.status, seconds: $0.seconds,
-        failure: $0.shownFailure, died: $0.death?.words)
+        failure: $0.shownFailure, died: $0.termination?.reason)
     }
     return Document(lesson: command.lesson.number, presets: presets, skipped: skipped)
   }

@@ -81,7 +81,7 @@ extension ShownResult {
     let files = try checkout.checksum(of: lesson)
     let wasBuilt = status.tests.contains { $0.files == files }
     let percentage = (100 * Double(status.score.earned) / Double(max(1, status.score.of))).rounded()
-    let source = status.tests.contains { $0.source == .ownStack } ? CodeSource.ownStack : .labs
+    let source = status.tests.contains { $0.source == .allLabs } ? CodeSource.allLabs : .labs
     var mark = status.tests.isEmpty ? nil : Int(percentage)
     var compiled: Bool? = wasBuilt ? true : nil
     if status.isBroken {

@@ -139,7 +139,7 @@ struct CourseTestRun {
     let tests = counted(report.grade.results.count + report.skippedCount, "test")
     var row = "\(verdict.label(on: terminal))  \(name)  \(report.grade.passed) of \(tests) passed\(report.score)"
     if let own = report.ownTotal { row += "\n        \(own)" }
-    guard command.source == .labs || command.source == .ownStack else { return row }
+    guard command.source == .labs || command.source == .allLabs else { return row }
     let layers = report.grade.selection.layerSummary(in: checkout)
     return row + "\n" + terminal.styled(layers.wrapped(to: terminal.reportColumns, after: "        "), .faint)
   }

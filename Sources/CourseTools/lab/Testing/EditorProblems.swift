@@ -18,7 +18,7 @@ struct EditorProblems {
 
   private var traps: [String] {
     guard let postMortem, let location = postMortem.culprit?.location else { return [] }
-    return ["\(location):1: error: \(postMortem.result.death?.words ?? "")"]
+    return ["\(location):1: error: \(postMortem.result.termination?.reason ?? "")"]
   }
 
   private var failures: [String] {

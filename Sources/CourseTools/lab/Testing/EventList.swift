@@ -10,7 +10,7 @@ struct EventList {
   /// Nil if the failure has no simulated run.
   init?(of failure: Failure, showsSeed: Bool, on terminal: Terminal) {
     guard let diagnosis = failure.diagnosis, let run = failure.run, !diagnosis.events.isEmpty else { return nil }
-    let seed = showsSeed ? ", seed \(run.seed); \(failure.failing) of \(failure.played) seeds fail" : ""
+    let seed = showsSeed ? ", seed \(run.seed); \(failure.failing) of \(failure.seedCount) seeds fail" : ""
     let conditions = "(\(counted(run.servers, "server"))\(seed))"
     let opening =
       diagnosis.shrinking.map {

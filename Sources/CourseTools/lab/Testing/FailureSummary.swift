@@ -27,7 +27,7 @@ struct FailureSummary {
     let printed = FittedReport.Element.text(Self.block("Your code printed:", lastOutput), .printed)
     guard result.verdict == .failed else { return [.text(wrapped(result.summary)), printed] }
     let harm = isHarmShownElsewhere ? nil : diagnosis.consequence
-    let events = EventList(of: failure, showsSeed: failure.played > 1, on: terminal)
+    let events = EventList(of: failure, showsSeed: failure.seedCount > 1, on: terminal)
     let sizes = result.sizes.count > 1 ? result.otherCases ?? "" : ""
     return [
       .text(wrapped(Self.rule(of: failure))),

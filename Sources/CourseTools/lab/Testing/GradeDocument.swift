@@ -46,7 +46,7 @@ struct GradeDocument: Encodable {
       Test(
         test: $0.test, title: $0.title, passed: $0.passed, verdict: $0.verdict, points: $0.earned, of: $0.points,
         section: $0.section, seeds: $0.seeds, seconds: $0.seconds, failures: $0.failures, category: $0.category,
-        died: $0.death?.words)
+        died: $0.termination?.reason)
     }
     tests = all.dropLast(grade.ownResults.count)
     ownTests = grade.ownResults.isEmpty ? nil : all.suffix(grade.ownResults.count)

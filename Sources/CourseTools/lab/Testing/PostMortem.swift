@@ -53,7 +53,7 @@ struct PostMortem: Equatable {
 
   private var headline: String {
     let run = result.lastRun.map { " with \(counted($0.servers, "server")) and seed \($0.seed)" } ?? ""
-    return "The run\(run) \(result.death?.words ?? "")"
+    return "The run\(run) \(result.termination?.reason ?? "")"
   }
 
   private var caveat: [String] {
@@ -63,7 +63,7 @@ struct PostMortem: Equatable {
 
   private var details: [String] {
     switch rerun {
-    case .completed where result.death?.kind == .endless || result.death?.kind == .memory:
+    case .completed where result.termination?.kind == .timedOut || result.termination?.kind == .memory:
       ["The same run finished when it was repeated. The code is close to that limit, or is not deterministic."]
     case .completed:
       [

@@ -29,7 +29,7 @@ struct ProgressRecorder {
 
   /// Whether the result reflects the work on this lesson. Almost every test fails if an earlier lesson has open holes.
   private func isAboutThisLesson(_ grade: Grade) -> Bool {
-    command.source != .ownStack || grade.openHoles.allSatisfy { $0.number.hasPrefix("\(lesson.number).") }
+    command.source != .allLabs || grade.openHoles.allSatisfy { $0.number.hasPrefix("\(lesson.number).") }
   }
 
   private func update(_ change: (inout Progress) -> Void) throws {

@@ -35,8 +35,8 @@ struct Replay: Encodable {
     // For a direct call, the failure report already includes the output.
     self.printed = run == nil ? [] : printed
     verdict = Self.verdict(on: result)
-    check = run == nil || result.death != nil ? nil : result.shownFailure?.check
-    let diagnosis = result.death == nil ? result.shownFailure?.diagnosis : nil
+    check = run == nil || result.termination != nil ? nil : result.shownFailure?.check
+    let diagnosis = result.termination == nil ? result.shownFailure?.diagnosis : nil
     canShrink = diagnosis?.canShrink ?? false
     shrinking = diagnosis?.shrinking
   }
@@ -50,7 +50,7 @@ struct Replay: Encodable {
 
   private static func verdict(on result: TestResult) -> String {
     let run = "The run" + (result.lastRun.map { " with \(counted($0.servers, "server")) and seed \($0.seed)" } ?? "")
-    if let termination = result.death { return "\(run) \(termination.words) (during the last event above)" }
+    if let termination = result.termination { return "\(run) \(termination.reason) (during the last event above)" }
     guard let failure = result.shownFailure else { return "\(run) passed." }
     guard failure.run != nil else { return failure.report }
     if failure.isUnjudged { return "\(run) did not violate any invariant. \(failure.headline)" }

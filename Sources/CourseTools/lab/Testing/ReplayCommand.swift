@@ -102,7 +102,9 @@ struct ReplayCommand: Command {
     }
     try requireSimulatedRun(result, wanted: run)
     // Other runs may have followed the failing one, so use the numbered trace that the suite keeps for each failure.
-    if result.death == nil, let failure = result.shownFailure, let number = result.failures.firstIndex(of: failure) {
+    if result.termination == nil, let failure = result.shownFailure,
+      let number = result.failures.firstIndex(of: failure)
+    {
       if run == nil, let failed = failure.run { return try simulate(failed, with: runner, shrinks: shrinks) }
       trace = try failure.run == nil ? runner.emptyTrace() : trace.appendingPathExtension("\(number)")
       result.lastRun = failure.run

@@ -41,7 +41,7 @@ extension Report {
     guard let reportedTest = grade.reportedTest, reportedTest.verdict == .failed else { return nil }
     // A student's own test may itself be wrong, unless the servers violate safety or trap in it.
     let isStudentTest = grade.failing.isEmpty
-    let crashedInSimulation = reportedTest.death != nil && reportedTest.lastRun != nil
+    let crashedInSimulation = reportedTest.termination != nil && reportedTest.lastRun != nil
     let isConclusive = !isStudentTest || reportedTest.category == .safety || crashedInSimulation
     guard isConclusive, let map = try runner.counterMap() else { return nil }
     let results = grade.results + (isStudentTest ? [reportedTest] : [])

@@ -74,7 +74,7 @@ extension Report {
     let hole = reportedTest.verdict == .failed ? suspects.hole : grade.nextHole
     let replay = reportedTest.failingRun?.replayCommand(lesson: number, test: reportedTest.test, sourceOption: source)
     let rerun = "swift run lab test \(number) --only \(reportedTest.test.shellWord)\(seedOptions)\(source)"
-    let hasPage = replay != nil && browserHint != nil && reportedTest.death == nil
+    let hasPage = replay != nil && browserHint != nil && reportedTest.termination == nil
     let onlyOption = only.map { " --only \($0.shellWord)" } ?? ""
     return steps + [
       .blank, hintStep(for: hole),

@@ -150,7 +150,7 @@ struct Report {
     let title = result.verdict.label(on: terminal) + "  " + terminal.styled(name, .bold)
     let report = result.shownFailure.map { $0.report.isEmpty ? $0.headline : $0.report } ?? ""
     let others = result.otherCases.map { "(\($0))" } ?? ""
-    let crashReport = result.death == nil ? "" : postMortem?.text.reflowed(to: terminal.reportColumns) ?? ""
+    let crashReport = result.termination == nil ? "" : postMortem?.text.reflowed(to: terminal.reportColumns) ?? ""
     let caller = testLocations.caller(of: result).map { "Test: \($0)" } ?? ""
     return paragraphs([title, caller, report, others, crashReport, browserHint ?? "", suspects.text])
   }

@@ -21,7 +21,7 @@ struct SafetyEvidence {
   private init?(in result: TestResult) {
     let unsafe = result.failures.filter { failure in
       if result.violation == .safety { return failure.category == .safety }
-      return result.death == nil && failure.inconclusive == .hole && failure.holes == result.limitingHoles
+      return result.termination == nil && failure.inconclusive == .hole && failure.holes == result.limitingHoles
     }
     // Several scenarios of a test can have the same run, and its replay shows only one of their failures.
     let replayable = unsafe.filter { failure in
@@ -31,7 +31,7 @@ struct SafetyEvidence {
     }
     let candidates = replayable.isEmpty ? unsafe : replayable
     let best = candidates.map { SafetyEvidence(result: result, failure: $0) }.min { $0.precedes($1) }
-    guard best != nil || result.death != nil else { return nil }
+    guard best != nil || result.termination != nil else { return nil }
     self.init(result: result, failure: best?.failure)
   }
 
@@ -60,14 +60,14 @@ struct SafetyEvidence {
 
   /// Whether the report of a test already shows this failure.
   func isShown(by reported: TestResult?) -> Bool {
-    reported?.test == result.test && failure == (result.death == nil ? reported?.shownFailure : nil)
+    reported?.test == result.test && failure == (result.termination == nil ? reported?.shownFailure : nil)
   }
 
   /// What happened in the run, in about `length` characters.
   ///
   /// A client's history shows the harm. Any other run ends at the first unsafe step, so its consequence follows.
   func sentence(within length: Int) -> String {
-    guard let failure else { return "Crash: The run \(result.death?.words ?? "")".shortened(to: length) }
+    guard let failure else { return "Crash: The run \(result.termination?.reason ?? "")".shortened(to: length) }
     let consequence = failure.diagnosis?.guarantee == 0 ? "" : failure.diagnosis?.consequence.map { " \($0)" } ?? ""
     return Self.abridged("Harm: \(failure.headline)", to: max(length / 2, length - consequence.count)) + consequence
   }

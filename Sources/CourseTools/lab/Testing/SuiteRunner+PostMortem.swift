@@ -6,9 +6,11 @@ extension SuiteRunner {
   /// Reruns a test with tracing enabled, and with the search limits in `options`. Nil if the test did not terminate its
   /// process.
   func postMortem(of result: TestResult, options: SuiteOptions = SuiteOptions()) throws -> PostMortem? {
-    guard result.death != nil else { return nil }
+    guard result.termination != nil else { return nil }
     // Outside the harness, no watchdog provides a backtrace, so a rerun would only double the wait.
-    if ownTests.contains(result.test), result.death?.kind == .endless, result.lastRun == nil, result.spinning.isEmpty {
+    if ownTests.contains(result.test), result.termination?.kind == .timedOut, result.lastRun == nil,
+      result.spinning.isEmpty
+    {
       return PostMortem(
         result: result, lesson: build.lesson.number, source: build.source, rerun: .terminated(trace: []))
     }

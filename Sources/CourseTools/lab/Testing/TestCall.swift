@@ -19,7 +19,7 @@ extension TestCall {
   /// Extracts the call that starts at a 1-based line of a source file.
   ///
   /// - Parameters:
-  ///   - cases: the loop values that the suite recorded with `Noted`.
+  ///   - cases: the loop values that the suite recorded with `tracked`, or its alias `noted`.
   ///   - read: returns the contents of a file that `cases` refers to.
   init(at line: Int, in text: String, cases: [String], read: (String) -> String?) {
     let all = text.lines.map(String.init)
@@ -62,7 +62,8 @@ extension TestCall {
   private static func values(of record: String, _ read: (String) -> String?) -> [String] {
     let fields = record.split(separator: "\t", omittingEmptySubsequences: false).map(String.init)
     guard fields.count >= 3, let line = Int(fields[1]), line > 0,
-      let pattern = read(fields[0])?.lines.dropFirst(line - 1).first?.firstMatch(of: /for (.+?)(?::.*)? in noted/)?.1
+      let pattern = read(fields[0])?.lines.dropFirst(line - 1).first?.firstMatch(
+        of: /for (.+?)(?::.*)? in (?:tracked|noted)/)?.1
     else { return [] }
     let names = names(in: String(pattern))
     let parts = fields.dropFirst(3)

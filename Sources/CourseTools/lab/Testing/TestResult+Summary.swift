@@ -14,16 +14,16 @@ extension TestResult {
 
   /// The conditions of the reported failure, such as `with 5 servers, on 2 of 20 seeds`; nil if the test always fails.
   var failureConditions: String? {
-    guard let failure = shownFailure, death == nil else { return nil }
+    guard let failure = shownFailure, termination == nil else { return nil }
     let sizes = passedSizes.isEmpty || failingSizes.isEmpty ? [] : ["with \(Self.servers(failingSizes))"]
-    let seeds = failingSizes.count > 1 ? "some" : "\(failure.failing) of \(failure.played)"
-    let parts = sizes + (failure.failing < failure.played ? ["on \(seeds) seeds"] : [])
+    let seeds = failingSizes.count > 1 ? "some" : "\(failure.failing) of \(failure.seedCount)"
+    let parts = sizes + (failure.failing < failure.seedCount ? ["on \(seeds) seeds"] : [])
     return parts.isEmpty ? nil : parts.joined(separator: ", ")
   }
 
   /// A sentence about the test's other cases; nil if there is nothing to report.
   var otherCases: String? {
-    guard death == nil, sizes.count > 1, !failingSizes.isEmpty else {
+    guard termination == nil, sizes.count > 1, !failingSizes.isEmpty else {
       let more = failures.count(where: \.holes.isEmpty) - 1
       return more > 0 ? "\(counted(more, "other case")) of this test also failed." : nil
     }

@@ -141,7 +141,7 @@ struct TestRun {
       let group = tests.filter { suite.traits[$0]?.isForgeable == isForgeable }
       let finished = outcome.results.filter { group.contains($0.test) }
       runRequest.included = group.filter { !finished.map(\.test).contains($0) }
-      runRequest.maxHangs = Self.maxHangs - finished.count { $0.death?.kind == .endless }
+      runRequest.maxHangs = Self.maxHangs - finished.count { $0.termination?.kind == .timedOut }
       if runRequest.maxHangs > 0, runRequest.included != [] { outcome.results += try runner.run(runRequest).results }
     }
     return outcome

@@ -25,7 +25,7 @@ struct PlayCommand: Command {
     let lessons =
       lesson.map { [$0] } ?? Lesson.all.filter { !$0.isOptional || context.checkout.exists($0.sourceFolder) }
     for lesson in lessons { try context.require(lesson, from: source) }
-    let scenarios = try StoryFile.all(of: context.checkout) { context.terminal.printStatus($0) }
+    let scenarios = try ScenarioFile.all(of: context.checkout) { context.terminal.printStatus($0) }
     var page = Playgrounds(
       .playground, stories: scenarios.filter { lessons.map(\.number).contains($0.lesson) }, lessons: lessons)
     page.count = servers

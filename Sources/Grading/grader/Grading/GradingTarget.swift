@@ -11,7 +11,7 @@ struct GradingTarget: Hashable {
   /// A name for progress messages.
   var title: String { "lab \(lesson.number)\(stack == .own ? " (cumulative)" : "")" }
 
-  var source: CodeSource { stack == .own ? .ownStack : .labs }
+  var source: CodeSource { stack == .own ? .allLabs : .labs }
 
   /// The lessons whose files come from the submission.
   var submittedLessons: [Lesson] { source.ownLessons(for: lesson) }

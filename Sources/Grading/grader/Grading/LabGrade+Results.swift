@@ -60,7 +60,7 @@ extension LabGrade {
   }
 
   private static func remarks(on results: [TestResult]) -> [String] {
-    let terminations = Dictionary(grouping: results.compactMap(\.death), by: \.summary)
+    let terminations = Dictionary(grouping: results.compactMap(\.termination), by: \.summary)
     let counts = terminations.sorted { $0.key < $1.key }.map { "\(counted($1.count, "test")): \($0)" }
     let nondeterministic = results.count { $0.properties.contains("Determinism") }
     return counts + (nondeterministic == 0 ? [] : ["not deterministic in \(counted(nondeterministic, "test"))"])
@@ -94,14 +94,15 @@ extension TestGrade {
     guard !passed else { return }
     category = result.category ?? .progress
     inconclusive = result.passed ? .notRun : result.inconclusive
-    let scriptedInput = result.death == nil ? result.shownFailure?.scriptedPeer : result.foreignInput
+    let scriptedInput = result.termination == nil ? result.shownFailure?.scriptedPeer : result.foreignInput
     scriptedPeer = scriptedInput?.truncatedWithSize(to: 500)
-    headline = (result.death.map { "the run \($0.words)" } ?? result.headline ?? Self.incomplete).truncatedWithSize(
-      to: 500)
+    headline = (result.termination.map { "the run \($0.reason)" } ?? result.headline ?? Self.incomplete)
+      .truncatedWithSize(
+        to: 500)
     report = result.shownFailure.map { ($0.report.isEmpty ? $0.headline : $0.report).truncatedWithSize(to: 20_000) }
     failedRuns = result.failures.compactMap(\.run)
-    if result.death != nil, let terminatedRun = result.lastRun { failedRuns.append(terminatedRun) }
-    rule = (result.death?.property ?? result.shownFailure?.property)?.truncatedWithSize(to: 100)
+    if result.termination != nil, let terminatedRun = result.lastRun { failedRuns.append(terminatedRun) }
+    rule = (result.termination?.property ?? result.shownFailure?.property)?.truncatedWithSize(to: 100)
     let reached = inconclusive == .hole && category != .safety ? result.limitingHoles : result.shownFailure?.holes
     holes = reached?.prefix(100).map { $0.truncatedWithSize(to: 10) } ?? []
     guard !traits.contains(.hidden) else { return }
@@ -118,8 +119,8 @@ extension Termination {
     switch kind {
     case .trapped: "trapped"
     case .exited: "the code under test exited the process"
-    case .endless: "did not finish within the time limit"
-    case .crowded, .memory, .forged: words
+    case .timedOut: "did not finish within the time limit"
+    case .resourceLimit, .memory, .forged: reason
     }
   }
 }

@@ -58,7 +58,7 @@ struct SubmissionGrader: Sendable {
       remarks: remarks(on: ownFiles, target, tester.workspace.course),
       seconds: (ContinuousClock.now - startTime) / .seconds(1))
     lab.ownLabs = ownLabs.map(\.number)
-    for index in lab.tests.indices where !ownLabs.isEmpty { lab.tests[index].replay? += CodeSource.ownStack.option }
+    for index in lab.tests.indices where !ownLabs.isEmpty { lab.tests[index].replay? += CodeSource.allLabs.option }
     let starter = tester.workspace.course.starterFiles(target.lesson, beside: ownFiles)
     let files = starter.merging(submission.files(of: target.lesson)) { $1 }
     lab.openHoles = holes(in: starter).filter(holes(in: files).contains)

@@ -15,7 +15,7 @@ struct ClusterPicture {
     var frames: Range<Int>
   }
 
-  private static let scenarioPath = "\(StoryFile.tourFolder)/overview.md"
+  private static let scenarioPath = "\(ScenarioFile.tourFolder)/overview.md"
   private static let serverRadius = 42
   /// The colors of terms. They come from Okabe and Ito's palette, which color-blind readers can tell apart.
   private static let termColors = ["#cc79a7", "#56b4e9", "#e69f00", "#2fbf91", "#f0e442"]
@@ -23,7 +23,7 @@ struct ClusterPicture {
   let timeline: Timeline
 
   init(in checkout: Checkout) throws {
-    guard let scenario = try StoryFile(at: Self.scenarioPath, in: checkout) else {
+    guard let scenario = try ScenarioFile(at: Self.scenarioPath, in: checkout) else {
       throw CommandError.failed("\(Self.scenarioPath) is not a scenario")
     }
     timeline = try Timeline(of: scenario)

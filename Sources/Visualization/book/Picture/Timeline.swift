@@ -52,7 +52,7 @@ struct Timeline {
 
   var duration: Int { now.time }
 
-  init(of scenario: StoryFile) throws {
+  init(of scenario: ScenarioFile) throws {
     guard let recording = scenario.recording else {
       throw CommandError.failed("\(scenario.path) has no current recording; see Notes/reference/pages.md")
     }

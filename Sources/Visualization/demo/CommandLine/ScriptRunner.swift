@@ -22,14 +22,14 @@ struct ScriptRunner {
     return run.succeeded
   }
 
-  private func read() throws -> Story {
+  private func read() throws -> NarratedScenario {
     guard let data = FileManager.default.contents(atPath: path) else {
       throw CommandError.failed("cannot read the file \(path)")
     }
     guard let text = String(data: data, encoding: .utf8), !data.contains(0) else {
       throw CommandError.failed("\(path) is not UTF-8 text")
     }
-    guard let scenario = Story(text) else {
+    guard let scenario = NarratedScenario(text) else {
       throw CommandError.failed("\(path) needs a line such as \"Lesson \(lesson), 3 servers, seed 1.\"")
     }
     guard Self.clusterSizes.contains(scenario.servers) else {

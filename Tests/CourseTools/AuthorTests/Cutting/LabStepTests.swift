@@ -10,9 +10,8 @@ struct LabStepTests {
   private func step(from passingBefore: Set<String>, to passingAfter: Set<String>) -> LabStep {
     func results(_ passing: Set<String>) -> [TestResult] {
       ["a", "b", "c"].map { name in
-        // `death` records how a test's process terminated.
-        let termination = passing.contains(name) ? nil : Termination(kind: .trapped, words: "")
-        return TestResult(test: "Logs/\(name)", title: "", points: 1, section: "", death: termination)
+        let termination = passing.contains(name) ? nil : Termination(kind: .trapped, reason: "")
+        return TestResult(test: "Logs/\(name)", title: "", points: 1, section: "", termination: termination)
       }
     }
     let handout = "| 2.10 | `Log` | `Logs/c` |\r\n| 2.1 | `Log` | `Logs/a`, `b` |\r\n"

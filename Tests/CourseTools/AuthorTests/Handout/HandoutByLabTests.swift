@@ -9,10 +9,11 @@ import Testing
 @testable import lab
 
 @Suite(
-  "Releasing one lab at a time", .deadline, .disabled(if: Checkout.own.isRejectedByGit, "git cannot read this checkout")
+  "Releasing one lab at a time", .deadline,
+  .disabled(if: Checkout.repository.isRejectedByGit, "git cannot read this checkout")
 )
 struct HandoutByLabTests {
-  private static let course = Checkout.own
+  private static let course = Checkout.repository
 
   @Test(
     "no lab in a student repository reveals answers to an earlier one",

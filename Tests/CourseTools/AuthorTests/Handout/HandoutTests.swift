@@ -10,9 +10,9 @@ import Testing
 
 @Suite(
   "The student repository", .deadline, .requires("git"),
-  .disabled(if: Checkout.own.isRejectedByGit, "git cannot read this checkout"))
+  .disabled(if: Checkout.repository.isRejectedByGit, "git cannot read this checkout"))
 struct HandoutTests {
-  private static let course = Checkout.own
+  private static let course = Checkout.repository
   /// Generating a repository is slow, so the tests share one.
   private static let handout = Result { try Handout(of: course, selection: LabSelection(through: 2)) }
 
@@ -101,7 +101,7 @@ struct HandoutTests {
   func showsNoSolution(through: Int) throws {
     let handout = try Handout(of: Self.course, selection: LabSelection(through: through))
     let sources = try handout.withheld.flatMap { lesson in
-      try Checkout.own.sources(in: lesson.sourceFolder).map(\.text)
+      try Checkout.repository.sources(in: lesson.sourceFolder).map(\.text)
     }
     let check = LeakCheck(of: sources, given: handout.labs)
     let leaks = handout.files.flatMap(check.leaks) + handout.files.flatMap(NearCopyCheck(of: sources).copies)
@@ -226,7 +226,7 @@ struct HandoutTests {
 
   @Test("a lab's handout has a row for each of its holes", arguments: Lesson.all)
   func countsHoles(lesson: Lesson) throws {
-    let holes = try Checkout.own.sources(in: lesson.sourceFolder).flatMap { HoleMarkers(in: $0.text).holes }
+    let holes = try Checkout.repository.sources(in: lesson.sourceFolder).flatMap { HoleMarkers(in: $0.text).holes }
     #expect(try Self.course.holeCount(of: lesson) == holes.count)
   }
 

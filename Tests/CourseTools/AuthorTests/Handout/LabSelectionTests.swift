@@ -53,11 +53,11 @@ struct LabSelectionTests {
 
   @Test(
     "an optional lab that replaces required ones is assigned, and nothing mentions the omitted lessons' files",
-    .disabled(if: Checkout.own.isRejectedByGit, "git cannot read this checkout"))
+    .disabled(if: Checkout.repository.isRejectedByGit, "git cannot read this checkout"))
   func withGap() throws {
     try withCheckout(of: []) { scratch in
       let handout = Checkout(root: scratch.url("handout"))
-      let report = try HandoutCommand(parsing: [handout.root.path, "--labs", "3,9"]).make(from: .own)
+      let report = try HandoutCommand(parsing: [handout.root.path, "--labs", "3,9"]).make(from: .repository)
       #expect(report.leaks.isEmpty && report.spoilers.isEmpty)
       let omitted = try Lesson.list("4-8")
       #expect(handout.files(below: "").filter { path in omitted.contains { $0.owns(path) } } == [])

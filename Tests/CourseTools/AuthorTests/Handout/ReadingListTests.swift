@@ -6,7 +6,7 @@ import Testing
 
 @Suite("Handouts introduce their types", .deadline)
 struct ReadingListTests {
-  private let course = Checkout.own
+  private let course = Checkout.repository
 
   /// The top-level types that a folder's files declare.
   private func types(in folder: String) throws -> Set<String> {

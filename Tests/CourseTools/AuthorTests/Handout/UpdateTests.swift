@@ -34,7 +34,7 @@ struct UpdateTests {
         try course.write("hints\n", to: lesson.hints)
       }
       for path in ["Package.swift", ".gitignore", Handout.legacyRecord] {
-        try course.write(Checkout.own.text(of: path), to: path)
+        try course.write(Checkout.repository.text(of: path), to: path)
       }
       try course.write("// tool\n", to: toolPath)
       try course.write("// obsolete\n", to: "\(Layout.folder(of: "lab"))/Old/Old.swift")
@@ -269,7 +269,7 @@ struct UpdateTests {
       let oldFolder = "Sources/CourseTools/Generated"
       try handout.write("the instructor's", to: "\(oldFolder)/stories/1-extra.txt")
       let report = try update(handout, from: course)
-      #expect(try handout.text(of: StoryFile.recordingPath(of: "Notes/stories/1-extra.md")) == "the instructor's")
+      #expect(try handout.text(of: ScenarioFile.recordingPath(of: "Notes/stories/1-extra.md")) == "the instructor's")
       #expect(!handout.exists(oldFolder))
       #expect(report.text.contains("  \(oldFolder)/stories -> Notes/stories/recordings\n"))
     }

@@ -60,7 +60,7 @@ struct HuntTests {
       let output = CapturedOutput()
       var remainingAnswers = answers[...]
       let isFound = try command.readGuesses(for: hunt, on: output.terminal) { remainingAnswers.popFirst() }
-      return (isFound, output.results)
+      return (isFound, output.standardOutput)
     }
     let successful = try guess(["?", "Quorum.swift:1", "Election.swift:8"])
     #expect(successful.isFound && successful.text.contains("That is the wrong file. Look at Election.swift."))
@@ -72,10 +72,10 @@ struct HuntTests {
 
   @Test("most known bugs can be hunted", arguments: TestSize.choose(quick: Lesson.all.suffix(2), full: Lesson.all[...]))
   func mostBugsAreHuntable(lesson: Lesson) throws {
-    let bugs = try Zoo(lesson: lesson, checkout: .own).bugs()
+    let bugs = try Zoo(lesson: lesson, checkout: .repository).bugs()
     let hunts = try bugs.compactMap { bug in
       let path = "\(lesson.sourceFolder)/\(bug.edits[0].file)"
-      return Checkout.own.exists(path) ? Hunt(bug, in: try Checkout.own.text(of: path)) : nil
+      return Checkout.repository.exists(path) ? Hunt(bug, in: try Checkout.repository.text(of: path)) : nil
     }
     #expect(hunts.count >= 8 && 2 * hunts.count > bugs.count)
     #expect(hunts.allSatisfy { $0.text.lines.count >= $0.lines.lowerBound })

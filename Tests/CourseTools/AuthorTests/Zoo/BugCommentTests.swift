@@ -57,11 +57,11 @@ struct BugCommentTests {
   @Test("every known bug applies to sources without comments")
   func appliesWithoutComments() throws {
     try withCheckout(of: []) { copy in
-      for (path, text) in try Checkout.own.sources(in: "Sources") {
+      for (path, text) in try Checkout.repository.sources(in: "Sources") {
         try copy.write(UncommentedCode(text).text, to: path)
       }
       let zoo = try copy.makeFolder("Tests").appending(path: "Zoo")
-      try FileManager.default.copyContents(at: Checkout.own.url("Tests/Zoo"), to: zoo)
+      try FileManager.default.copyContents(at: Checkout.repository.url("Tests/Zoo"), to: zoo)
       for lesson in Lesson.all { #expect(try !Zoo(lesson: lesson, checkout: copy).bugs().isEmpty) }
       #expect(try !ClusterBug.all(in: copy).isEmpty)
     }

@@ -48,7 +48,7 @@ struct BugStatisticsTests {
 
   @Test("the table in Notes/reference/benchmarks.md counts every bug of each lesson")
   func countsAllBugs() throws {
-    let checkout = Checkout.own
+    let checkout = Checkout.repository
     let statistics = try BugStatistics(in: try checkout.text(of: BugStatistics.file))
     for row in statistics.rows {
       let lesson = try Lesson.named("\(row.lesson)")

@@ -42,13 +42,13 @@ struct BugTests {
 
   @Test("every bug applies to the current sources", arguments: Lesson.all)
   func appliesToSources(lesson: Lesson) throws {
-    let zoo = Zoo(lesson: lesson, checkout: Checkout.own)
+    let zoo = Zoo(lesson: lesson, checkout: Checkout.repository)
     #expect(try zoo.bugs().count >= 50)
   }
 
   @Test("every bug lists only rules that the tests can report", arguments: Lesson.all)
   func namesKnownRules(lesson: Lesson) throws {
-    let checkout = Checkout.own
+    let checkout = Checkout.repository
     var knownRules: Set = ["Trap", "Exit", "Termination"]
     for folder in ["Sources/Simulation/Checkers", "Tests/LabSuite"] {
       for file in checkout.files(in: folder, endingIn: ".swift") {

@@ -14,7 +14,7 @@ struct BugVerdictTests {
     _ property: String, test: String = "A/a", on failingSeeds: Int = 1, of seedCount: Int = 1
   ) -> TestResult {
     let failure = Failure(
-      failing: failingSeeds, played: seedCount, property: property, section: "§5.2", headline: "", report: "")
+      failing: failingSeeds, seedCount: seedCount, property: property, section: "§5.2", headline: "", report: "")
     return TestResult(test: test, title: "", points: 1, section: "§5.2", failures: [failure])
   }
 
@@ -67,8 +67,7 @@ struct BugVerdictTests {
   func crashedTest() throws {
     let bug = Bug(id: "E01", name: "A", properties: ["Trap"], edits: [])
     var result = passing
-    // `death` records how the test's process terminated.
-    result.death = Termination(kind: .trapped, words: "trapped")
+    result.termination = Termination(kind: .trapped, reason: "trapped")
     result.lastRun = Run(servers: 3, seed: 4)
     let killingTest = try #require(KillingTest(of: bug, in: [result]))
     #expect((killingTest.failing, killingTest.seedCount) == (1, 4))

@@ -8,7 +8,7 @@ import Testing
 struct ClusterBugTests {
   @Test("each bug applies to the sources and names an existing test")
   func appliesAndNamesTest() throws {
-    let checkout = Checkout.own
+    let checkout = Checkout.repository
     let bugs = try ClusterBug.all(in: checkout)
     let files = checkout.files(below: "Tests")
     #expect(!bugs.isEmpty)

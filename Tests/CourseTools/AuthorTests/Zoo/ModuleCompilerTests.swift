@@ -153,7 +153,7 @@ struct ModuleCompilerTests {
   func studentSettings() throws {
     try withCheckout(of: []) { scratch in
       let environment = PackageBuild.inheritedEnvironment.merging(["RAFTLABS_MINE": "1"]) { $1 }
-      let build = try ModuleBuild(["submission-1"], of: .own, environment: environment, in: Folder(scratch.root))
+      let build = try ModuleBuild(["submission-1"], of: .repository, environment: environment, in: Folder(scratch.root))
       let lab = try build.module("LeaderElection")
       #expect(lab.settings.isEmpty && lab.sources.allSatisfy { $0.contains("/Labs/") } && !lab.sources.isEmpty)
     }

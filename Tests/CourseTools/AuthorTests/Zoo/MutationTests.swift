@@ -132,7 +132,9 @@ struct MutationTests {
   @Test(
     "every lesson has mutations of every kind", arguments: TestSize.choose(quick: [Lesson.all[1]], full: Lesson.all))
   func lessons(lesson: Lesson) throws {
-    let kinds = try Checkout.own.sources(in: lesson.sourceFolder).flatMap { Mutator($0.text).mutations.map(\.kind) }
+    let kinds = try Checkout.repository.sources(in: lesson.sourceFolder).flatMap {
+      Mutator($0.text).mutations.map(\.kind)
+    }
     #expect(Set(kinds) == Set(Mutator.kinds))
   }
 }

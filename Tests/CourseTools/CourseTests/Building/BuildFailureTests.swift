@@ -18,7 +18,7 @@ struct BuildFailureTests {
     try withSwift("cat message; exit 1") { build, checkout in
       try #require(text.data(using: .isoLatin1)).write(to: checkout.url("message"))
       let output = try build.run([], on: .silent)
-      try #require(output).requireEvidence(against: [Lesson.all[1]], in: .own)
+      try #require(output).requireEvidence(against: [Lesson.all[1]], in: .repository)
     }
   }
 

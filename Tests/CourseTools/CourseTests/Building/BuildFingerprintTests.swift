@@ -83,7 +83,7 @@ struct BuildFingerprintTests {
         #expect(exitStatus == .exited(0))
         #expect(try checkout.text(of: "tests.txt").contains("the answer is \(16 * number) and \(16 * number)"))
       }
-      #expect(!printed.notes.contains("Warning"), "the layout of the build folder is recognized")
+      #expect(!printed.standardError.contains("Warning"), "the layout of the build folder is recognized")
     }
   }
 

@@ -31,11 +31,11 @@ struct BuildProgressTests {
         (7, "[3/9] Compiling C\n"), (10, ""), (20, ""), (21, "Another instance of SwiftPM is already running"),
       ], on: printed.terminal)
     #expect(
-      printed.notes.lines == [
+      printed.standardError.lines == [
         "  5 s  [2/9] Compiling B", "  10 s  [3/9] Compiling C",
         "  21 s  Waiting for another `swift` command to finish",
       ])
-    #expect(printed.results.isEmpty)
+    #expect(printed.standardOutput.isEmpty)
   }
 
   @Test("a terminal's line changes every second, even during one long step")

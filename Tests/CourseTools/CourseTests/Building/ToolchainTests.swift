@@ -22,7 +22,7 @@ struct ToolchainTests {
       let outputs = try (1...2).map { _ in try build.runLinkingStatically([], on: printed.terminal) }
       #expect(outputs.allSatisfy { $0 == nil })
       #expect(try staticLinks(in: checkout) == [true, false, false])
-      #expect(printed.notes.contains("Linking it dynamically"))
+      #expect(printed.standardError.contains("Linking it dynamically"))
     }
   }
 
@@ -125,7 +125,7 @@ struct ToolchainTests {
       "Notes/guides/installing.md",
     ])
   func pinned(file: String) throws {
-    let versions = try Checkout.own.text(of: file).matches(of: /swift:([\d.]+)/).map { String($0.1) }
+    let versions = try Checkout.repository.text(of: file).matches(of: /swift:([\d.]+)/).map { String($0.1) }
     #expect(Set(versions) == [Toolchain.pinnedVersion])
   }
 }

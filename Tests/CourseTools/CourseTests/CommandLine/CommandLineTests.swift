@@ -35,21 +35,21 @@ struct CommandLineTests {
       "test 1 --seeds 10 --seed-base 18446744073709551615",
       TestCommand(lesson: firstLesson, seeds: 10, seedBase: .max)
     ),
-    ("test 1 --mine", TestCommand(lesson: firstLesson, source: .ownStack)),
+    ("test 1 --mine", TestCommand(lesson: firstLesson, source: .allLabs)),
     ("test 1 --seed 7", TestCommand(lesson: firstLesson, seeds: 1, seedBase: 7)),
     ("watch 1", WatchCommand(test: TestCommand(lesson: firstLesson))),
     (
       "watch 1 --mine --only A --seed 0 --release --format json",
       WatchCommand(
         test: TestCommand(
-          lesson: firstLesson, source: .ownStack, only: "A", seeds: 1, seedBase: 0, release: true, format: .json))
+          lesson: firstLesson, source: .allLabs, only: "A", seeds: 1, seedBase: 0, release: true, format: .json))
     ),
     ("diff 1", DiffCommand(lesson: firstLesson)),
     ("diff 1 1.4 --spoil --format json", DiffCommand(lesson: firstLesson, only: "1.4", spoil: true, format: .json)),
     ("replay 1 A/b", ReplayCommand(lesson: firstLesson, test: "A/b")),
     (
       "replay 1 A/b --mine --format json",
-      ReplayCommand(lesson: firstLesson, test: "A/b", source: .ownStack, format: .json)
+      ReplayCommand(lesson: firstLesson, test: "A/b", source: .allLabs, format: .json)
     ),
     (
       "replay 1 A/b --servers 3 --seed 7 --reference",
@@ -57,7 +57,7 @@ struct CommandLineTests {
     ),
   ]
 
-  private let commands = Commands(in: .own)
+  private let commands = Commands(in: .repository)
 
   @Test("a valid command line is parsed", arguments: validCommandLines)
   func parsesValidCommandLine(line: String, expected: any Command) throws {
@@ -168,7 +168,7 @@ struct CommandLineTests {
     #expect(!error.message.contains("\n"))
   }
 
-  @Test("every command has help with an example", arguments: Commands(in: .own).all.map(\.name))
+  @Test("every command has help with an example", arguments: Commands(in: .repository).all.map(\.name))
   func everyCommandHasHelp(name: String) throws {
     let text = try #require(try commands.invocation(of: ["help", name]).help)
     let overview = try #require(try commands.invocation(of: ["help"]).help)
@@ -188,11 +188,11 @@ struct CommandLineTests {
       let context = Context(checkout: checkout, terminal: printed.terminal)
 
       #expect(try Tool.demo.run([], in: context) == ExitCode(isSuccess: true))
-      #expect(printed.results.contains("0.000  S1 starts\n   20.000  S1 leads"))
-      #expect(printed.notes.contains("You have not written the server for lesson 1 yet"))
+      #expect(printed.standardOutput.contains("0.000  S1 starts\n   20.000  S1 leads"))
+      #expect(printed.standardError.contains("You have not written the server for lesson 1 yet"))
 
       #expect(try Tool.demo.run(["--plain", "--seed", "9", "2"], in: context) == ExitCode(isSuccess: true))
-      #expect(printed.notes.contains("You have not written the server for lesson 2 yet"))
+      #expect(printed.standardError.contains("You have not written the server for lesson 2 yet"))
 
       let error = try #require(throws: CommandError.self) { try Tool.quiz.run(["1"], in: context) }
       #expect(error.message.contains("hole 1.1 is still open (Labs/1-LeaderElection/A.swift:1)"))
@@ -202,15 +202,15 @@ struct CommandLineTests {
   @Test("before a lab is started, --script prints the lesson's own scenario, and refuses any other")
   func printsRecordedScenario() throws {
     try withCheckout(of: ["Sources/Visualization/demo/main.swift"]) { checkout in
-      let scenario = "\(StoryFile.folder)/10-copy-and-switch.md"
-      for path in [scenario, StoryFile.recordingPath(of: scenario)] {
-        try checkout.write(Checkout.own.text(of: path), to: path)
+      let scenario = "\(ScenarioFile.folder)/10-copy-and-switch.md"
+      for path in [scenario, ScenarioFile.recordingPath(of: scenario)] {
+        try checkout.write(Checkout.repository.text(of: path), to: path)
       }
       let printed = CapturedOutput()
       let context = Context(checkout: checkout, terminal: printed.terminal)
       #expect(try Tool.demo.run(["10", "--script", scenario], in: context) == ExitCode(isSuccess: true))
-      #expect(printed.results.contains("C2 reports to its user: the value \"old\""))
-      #expect(printed.notes.contains("this is a recording of the reference solution"))
+      #expect(printed.standardOutput.contains("C2 reports to its user: the value \"old\""))
+      #expect(printed.standardError.contains("this is a recording of the reference solution"))
       for arguments in [["9", "--script", scenario], ["10", "--script", "mine.md"]] {
         let error = try #require(throws: CommandError.self) { try Tool.demo.run(arguments, in: context) }
         #expect(error.message.hasSuffix("finish that lab first"))
@@ -222,7 +222,7 @@ struct CommandLineTests {
     "a tool's error lists the lessons that it applies to",
     arguments: [(Tool.quiz, ["9"]), (.demo, ["9", "--plain"]), (.cluster, ["--lesson", "9"])])
   func unsupportedLesson(tool: Tool, arguments: [String]) throws {
-    let context = Context(checkout: .own, terminal: CapturedOutput().terminal)
+    let context = Context(checkout: .repository, terminal: CapturedOutput().terminal)
     let error = try #require(throws: CommandError.self) { try tool.run(arguments, in: context) }
     #expect(error.message.contains("covers lessons 1 to 8, but not lesson 9 (quorum journal)"))
   }

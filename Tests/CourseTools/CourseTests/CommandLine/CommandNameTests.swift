@@ -9,7 +9,7 @@ import Testing
 struct CommandNameTests {
   @Test("the help names the command that the user typed", arguments: [CommandName.raft, .history])
   func help(name: CommandName) throws {
-    let text = try Checkout.own.text(of: "\(Layout.folder(of: name.product))/help.txt")
+    let text = try Checkout.repository.text(of: "\(Layout.folder(of: name.product))/help.txt")
     var name = name
     name.isRunByLab = true
     #expect(name.program(help: text).help == text)

@@ -6,7 +6,7 @@ import Testing
 @testable import Course
 @testable import lab
 
-/// A lesson's stack is that lesson and all that it depends on. `.ownStack`, the option `--mine`, builds all of them
+/// A lesson's stack is that lesson and all that it depends on. `.allLabs`, the option `--mine`, builds all of them
 /// from the student's labs, whereas `.labs`, the default, uses the reference solutions for earlier lessons.
 @Suite("Running a lesson on the student's own earlier labs", .deadline)
 struct OwnStackTests {
@@ -39,7 +39,7 @@ struct OwnStackTests {
     ] as [([Int], [Int], String)])
   func cluster(open: [Int], guided: [Int], layers: String) throws {
     try withLabs(open: open, guided: guided) { context in
-      let selection = try LessonSelection.forCluster(nil, from: .ownStack, in: context)
+      let selection = try LessonSelection.forCluster(nil, from: .allLabs, in: context)
       #expect(selection.layerSummary(in: context.checkout) == "Raft server: \(layers)")
       #expect(try selection.unfinishedWork(in: context.checkout) == nil)
       #expect(try LessonSelection.forCluster(nil, from: .labs, in: context).own == [])

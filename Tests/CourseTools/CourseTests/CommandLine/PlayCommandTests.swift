@@ -6,7 +6,7 @@ import Testing
 @testable import Course
 @testable import lab
 
-/// `lab play` generates a web page that includes the narrated scenarios in `Notes/stories`, each a `StoryFile`.
+/// `lab play` generates a web page that includes the narrated scenarios in `Notes/stories`, each a `ScenarioFile`.
 @Suite("lab play", .deadline)
 struct PlayCommandTests {
   @Test("a file in Notes/stories that the page cannot parse is skipped with a note")
@@ -17,7 +17,7 @@ struct PlayCommandTests {
       try checkout.write("Lesson 1, 3 servers, seed 1.\n", to: "Notes/stories/untitled.md")
       try checkout.write("# Notes\n", to: "Notes/stories/notes.md")
       var skipMessages = ""
-      #expect(try StoryFile.all(of: checkout) { skipMessages += $0 }.map(\.text) == [scenario])
+      #expect(try ScenarioFile.all(of: checkout) { skipMessages += $0 }.map(\.text) == [scenario])
       #expect(skipMessages.contains("untitled.md") && skipMessages.contains("notes.md"))
     }
   }
@@ -27,8 +27,10 @@ struct PlayCommandTests {
     try withCheckout(of: []) { checkout in
       let scenario = "Notes/stories/1-split-vote.md"
       let files =
-        Checkout.own.files(below: Layout.folder(of: "Viewer")) + [scenario, StoryFile.recordingPath(of: scenario)]
-      for file in files { try checkout.write(Checkout.own.text(of: file), to: file) }
+        Checkout.repository.files(below: Layout.folder(of: "Viewer")) + [
+          scenario, ScenarioFile.recordingPath(of: scenario),
+        ]
+      for file in files { try checkout.write(Checkout.repository.text(of: file), to: file) }
       try checkout.write("", to: "\(Lesson.all[0].sourceFolder)/Server.swift")
       try checkout.write("echo install swiftly; exit 3", to: "\(Layout.folder(of: "WebAssembly"))/build")
       let command = PlayCommand(lesson: Lesson.all[0], source: .reference)

@@ -9,7 +9,7 @@ import Testing
 
 @Suite("Comparing the servers of two lessons", .deadline)
 struct ServerComparisonTests {
-  private let checkout = Checkout.own
+  private let checkout = Checkout.repository
 
   private func compare(_ earlier: Int, _ later: Int) throws -> ServerComparison {
     try ServerComparison(

@@ -47,7 +47,7 @@ struct SpellingTests {
   func selectsTests() throws {
     #expect(pointsTable.selected(by: "Rules") == ["Rules/counts", "Rules/countsNoOthers"])
     #expect(pointsTable.selected(by: "Rules/counts") == ["Rules/counts"])
-    let checkout = Checkout.own
+    let checkout = Checkout.repository
     let error = try #require(throws: CommandError.self) {
       try checkout.tests(of: Lesson.all[0], matching: "Votes/lat")
     }

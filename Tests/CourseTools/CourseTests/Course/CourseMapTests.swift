@@ -143,7 +143,7 @@ struct CourseMapTests {
 
   @Test("the course map fits in 80 columns")
   func fitsTerminal() throws {
-    let wideLines = try lines(of: Checkout.own).filter { $0.count > 80 }
+    let wideLines = try lines(of: Checkout.repository).filter { $0.count > 80 }
     #expect(wideLines == [])
   }
 }

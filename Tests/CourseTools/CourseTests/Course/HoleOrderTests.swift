@@ -36,7 +36,7 @@ struct HoleOrderTests {
 
   @Test("a handout names its first run and that run's holes", arguments: Lesson.all.filter { $0.firstRun != nil })
   func handouts(lesson: Lesson) throws {
-    let text = try Checkout.own.text(of: lesson.handout).replacing("\n", with: " ")
+    let text = try Checkout.repository.text(of: lesson.handout).replacing("\n", with: " ")
     let test = try #require(lesson.firstRun?.test)
     #expect(text.contains("--only \(test)`") && text.contains(lesson.firstRunHoles.dropLast().joined(separator: ", ")))
   }

@@ -35,7 +35,7 @@ struct LessonStatusTests {
 
   @Test("a test that failed with --mine is suggested with --mine")
   func keepsMineOption() {
-    let failing = Progress.Test(test: "A/t", points: 1, passed: false, source: .ownStack)
+    let failing = Progress.Test(test: "A/t", points: 1, passed: false, source: .allLabs)
     let status = LessonStatus(
       lesson: Lesson.all[1], open: [], holes: 3, tests: [failing], suite: SuiteSize(), hasStarted: true,
       hasChanged: false, isBroken: false)

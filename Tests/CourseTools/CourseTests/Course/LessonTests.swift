@@ -12,7 +12,7 @@ struct LessonTests {
     let earlier = Lesson.all.prefix { $0 != lesson }
     #expect(Set(lesson.requires).isSubset(of: earlier.map(\.number)))
     #expect(lesson.isOptional || !lesson.prerequisites.contains(where: \.isOptional))
-    #expect(Checkout.own.exists(lesson.searchPresets) == lesson.tools.contains(.search))
+    #expect(Checkout.repository.exists(lesson.searchPresets) == lesson.tools.contains(.search))
   }
 
   @Test(
@@ -25,7 +25,8 @@ struct LessonTests {
   @Test("a finished lesson leads to the next required one, and to the optional ones that it unlocks")
   func nextSteps() throws {
     func suggestedLessons(_ number: String) throws -> [Int] {
-      let steps = NextSteps(lesson: try Lesson.named(number), checkout: .own, isFullSuite: true, usesCustomSeeds: true)
+      let steps = NextSteps(
+        lesson: try Lesson.named(number), checkout: .repository, isFullSuite: true, usesCustomSeeds: true)
       return steps.text.matches(of: /Start lesson (\d+)/).compactMap { Int($0.1) }
     }
     #expect(try ["2", "3", "6", "9"].map(suggestedLessons) == [[3], [4, 9], [7], []])
@@ -34,9 +35,11 @@ struct LessonTests {
 
   @Test("help names the lessons that a tool applies to")
   func help() throws {
-    #expect(try Tool.quiz.help(in: .own).contains("The quiz covers \(Lesson.all(with: .quiz).phrase)."))
-    for command in Commands(in: .own).all {
-      guard case .help(let text) = try Commands(in: .own).invocation(of: ["help", command.name]) else { continue }
+    #expect(try Tool.quiz.help(in: .repository).contains("The quiz covers \(Lesson.all(with: .quiz).phrase)."))
+    for command in Commands(in: .repository).all {
+      guard case .help(let text) = try Commands(in: .repository).invocation(of: ["help", command.name]) else {
+        continue
+      }
       #expect(!text.contains(/\{[a-zA-Z]+\}/), "\(command.name)")
     }
   }

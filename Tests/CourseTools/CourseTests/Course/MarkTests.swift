@@ -20,7 +20,8 @@ struct MarkTests {
   private func settings(_ json: String) throws -> CourseSettings {
     try withCheckout(of: []) { folder in
       try folder.write(json, to: "settings.json")
-      return try Checkout.own.settings(for: Lesson.all, applying: folder.url("settings.json"), over: CourseSettings())
+      return try Checkout.repository.settings(
+        for: Lesson.all, applying: folder.url("settings.json"), over: CourseSettings())
     }
   }
 
@@ -114,7 +115,7 @@ struct MarkTests {
   @Test("settings have a rubric only if they contain one or refer to the course's")
   func rubricIsOptional() throws {
     #expect(try settings(#"{ column: "Lab 1" }"#).rubric == nil)
-    let recommended = try #require(try Checkout.own.settings.rubric)
+    let recommended = try #require(try Checkout.repository.settings.rubric)
     #expect(try settings(#"{ rubric: "course" }"#).rubric == recommended)
     #expect(try settings("{ rubric: { safetyCap: 40 } }").rubric?.testWeights == recommended.testWeights)
     #expect(try settings("{ rubric: { testWeights: {} } }").rubric?.testWeights == [:])
@@ -151,7 +152,7 @@ struct MarkTests {
 
       let printed = CapturedOutput()
       _ = try SubmitCommand(lessons: [lesson]).run(in: Context(checkout: checkout, terminal: printed.terminal))
-      for text in [printed.results, Report(grade: grade, terminal: printed.terminal).total] {
+      for text in [printed.standardOutput, Report(grade: grade, terminal: printed.terminal).total] {
         #expect(text.matches(of: /\d+ of 100/).map(\.0) == ["60 of 100"])
         #expect(text.contains(notice))
       }

@@ -52,7 +52,7 @@ struct NextStepsTests {
     let mineSuggestion = "- Test on top of your own earlier lessons: swift run lab test 2 --mine"
     #expect(try steps(lesson: 2, files: files).contains(mineSuggestion))
     #expect(try !steps(lesson: 2).contains(mineSuggestion))
-    let stepsWithMine = try steps(lesson: 2, files: files, source: .ownStack)
+    let stepsWithMine = try steps(lesson: 2, files: files, source: .allLabs)
     #expect(!stepsWithMine.contains(mineSuggestion))
     #expect(stepsWithMine.contains("swift run lab test 2 --mine --seeds 50"))
   }
@@ -61,13 +61,13 @@ struct NextStepsTests {
   func demo() throws {
     let files = ["Sources/Visualization/demo/main.swift"]
     #expect(try steps(files: files).contains("swift run lab demo 1\n"))
-    #expect(try steps(lesson: 6, files: files, source: .ownStack).contains("swift run lab play 6 --mine"))
+    #expect(try steps(lesson: 6, files: files, source: .allLabs).contains("swift run lab play 6 --mine"))
     #expect(try !steps().contains("lab demo"))
   }
 
   @Test("the handout's closing questions are mentioned, but not printed", arguments: Lesson.all)
   func mentionsQuestions(lesson: Lesson) throws {
-    let steps = NextSteps(lesson: lesson, checkout: .own, isFullSuite: true, usesCustomSeeds: false).text
+    let steps = NextSteps(lesson: lesson, checkout: .repository, isFullSuite: true, usesCustomSeeds: false).text
     #expect(steps.contains("closing questions in \(lesson.answers)") && !steps.contains("\n  1. "))
   }
 
@@ -97,7 +97,7 @@ struct NextStepsTests {
 
   @Test("every lesson's lecture note exists")
   func lectureNotesExist() {
-    let checkout = Checkout.own
+    let checkout = Checkout.repository
     let missing = Lesson.all.filter { checkout.hasLab($0) && !checkout.exists($0.note) }
     #expect(missing.map(\.note) == [])
   }

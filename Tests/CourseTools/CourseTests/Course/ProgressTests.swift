@@ -25,10 +25,10 @@ struct ProgressTests {
     var progress = Progress()
     progress.record([firstTest, secondTest], of: lesson, isFullSuite: true)
 
-    secondTest.death = Termination(kind: .trapped, words: "")
-    progress.record([secondTest], of: lesson, from: .ownStack, isFullSuite: false)
+    secondTest.termination = Termination(kind: .trapped, reason: "")
+    progress.record([secondTest], of: lesson, from: .allLabs, isFullSuite: false)
     #expect(progress.tests(of: lesson).map(\.passed) == [true, false])
-    #expect(progress.tests(of: lesson).map(\.source) == [.labs, .ownStack])
+    #expect(progress.tests(of: lesson).map(\.source) == [.labs, .allLabs])
     #expect(progress.tests(of: lesson)[1].run == Run(servers: 3, seed: 1))
 
     progress.record([secondTest], of: lesson, isFullSuite: true)

@@ -12,12 +12,12 @@ struct SuitePointsTests {
 
   @Test("the points of a lesson add up to 100", arguments: Lesson.all)
   func totalIsHundred(lesson: Lesson) throws {
-    #expect(try Checkout.own.suiteSize(of: lesson).points == 100)
+    #expect(try Checkout.repository.suiteSize(of: lesson).points == 100)
   }
 
   @Test("each table lists exactly the test functions of its folder", arguments: Lesson.all)
   func matchSources(lesson: Lesson) throws {
-    let checkout = Checkout.own
+    let checkout = Checkout.repository
     for folder in [lesson.testFolder, "\(lesson.testFolder)/Parts"] {
       let files = checkout.files(in: folder, endingIn: ".swift").filter { !$0.contains("/") }
       let declarations = try files.flatMap {

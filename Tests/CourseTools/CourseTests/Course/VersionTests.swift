@@ -15,8 +15,8 @@ struct VersionTests {
   /// Runs the body in a checkout with the tests of lesson 1, a lab without open holes, and this progress file.
   private func withProgress(_ json: String, _ body: (Checkout) throws -> Void) throws {
     try withCheckout(of: ["\(lesson.labFolder)/A.swift"]) { checkout in
-      for path in Checkout.own.files(below: lesson.testFolder) {
-        try checkout.write(Checkout.own.text(of: path), to: path)
+      for path in Checkout.repository.files(below: lesson.testFolder) {
+        try checkout.write(Checkout.repository.text(of: path), to: path)
       }
       try checkout.write(json, to: Progress.file)
       try body(checkout)
@@ -72,10 +72,10 @@ struct VersionTests {
       let printed = CapturedOutput()
       let context = Context(checkout: checkout, terminal: printed.terminal)
       #expect(try MapCommand().run(in: context))
-      #expect(printed.notes.contains("no results are shown"))
+      #expect(printed.standardError.contains("no results are shown"))
       try context.updateProgress { $0.start(lesson) }
       #expect(try checkout.text(of: ".replaced/progress/1/.progress.json") == "<<<<<<< HEAD")
-      #expect(printed.notes.contains("It was moved to .replaced/progress/1"))
+      #expect(printed.standardError.contains("It was moved to .replaced/progress/1"))
       #expect(try checkout.progress.hasStarted(lesson))
     }
   }
@@ -92,7 +92,7 @@ struct VersionTests {
     try withCheckout(of: []) { folder in
       let run = try fixtures.text(of: "run-1.jsonl")
       let view = ViewCommand(recording: folder.url("run.jsonl").path, output: folder.url("run.html"))
-      let context = Context(checkout: .own, terminal: CapturedOutput().terminal)
+      let context = Context(checkout: .repository, terminal: CapturedOutput().terminal)
       try folder.write(run, to: "run.jsonl")
       #expect(try view.run(in: context))
       #expect(try folder.text(of: "run.html").contains(run.trimmed))

@@ -50,10 +50,11 @@ struct WrittenQuestionsTests {
 
   @Test("the answer key has an answer and a marking guide for each question", arguments: Lesson.all)
   func answerKey(lesson: Lesson) throws {
-    let questionNumbers = WrittenQuestions(of: lesson, in: .own).template.matches(of: /\n## Question (\d+)/).map {
+    let questionNumbers = WrittenQuestions(of: lesson, in: .repository).template.matches(of: /\n## Question (\d+)/).map
+    {
       $0.1
     }
-    let key = try Checkout.own.text(of: lesson.answerKey)
+    let key = try Checkout.repository.text(of: lesson.answerKey)
     #expect(questionNumbers.count >= 3)
     #expect(key.matches(of: /\n## (\d+)\./).map { $0.1 } == questionNumbers)
     #expect(key.ranges(of: "**Marking.**").count == questionNumbers.count)
@@ -62,7 +63,7 @@ struct WrittenQuestionsTests {
   @Test("the answer key runs the command of the handout's exercise", arguments: Lesson.all)
   func exercise(lesson: Lesson) throws {
     func text(_ path: String) throws -> String {
-      try Checkout.own.text(of: path).split(whereSeparator: \.isWhitespace).joined(separator: " ")
+      try Checkout.repository.text(of: path).split(whereSeparator: \.isWhitespace).joined(separator: " ")
     }
     let command = try #require(try text(lesson.answerKey).firstMatch(of: /`swift run lab [^`]+`/)).0
     let exercise = try #require(try text(lesson.handout).firstMatch(of: /## Rediscover .* ## Before you submit/)).0

@@ -106,7 +106,7 @@ struct HintTests {
 
   @Test("every hole has hints, in hole order", arguments: Lesson.all)
   func coversHoles(lesson: Lesson) throws {
-    let checkout = Checkout.own
+    let checkout = Checkout.repository
     let holes = try checkout.files(in: lesson.sourceFolder, endingIn: ".swift").flatMap {
       HoleMarkers(in: try checkout.text(of: "\(lesson.sourceFolder)/\($0)")).holes.map(\.hole)
     }

@@ -87,9 +87,9 @@ struct FormTests {
       let secondLesson = Lesson.all[1]
       try start(lesson, in: .open, context)
       // Even with `--mine`, a guided lesson 2 is built on the reference solution for lesson 1.
-      #expect(checkout.ownLessons(for: secondLesson, .ownStack) == [secondLesson])
+      #expect(checkout.ownLessons(for: secondLesson, .allLabs) == [secondLesson])
       try start(secondLesson, in: .open, context)
-      #expect(checkout.ownLessons(for: secondLesson, .ownStack) == [lesson, secondLesson])
+      #expect(checkout.ownLessons(for: secondLesson, .allLabs) == [lesson, secondLesson])
 
       try FileManager.default.removeItem(at: checkout.url("Sources/1-LeaderElection"))
       try FileManager.default.removeItem(at: checkout.url("Sources/2-LogReplication"))
@@ -114,9 +114,9 @@ struct FormTests {
 
   @Test("the behavior tests of a lesson are worth 100 points", arguments: Lesson.all)
   func totalIsHundred(lesson: Lesson) throws {
-    let tests = try Checkout.own.pointsTable(of: lesson, in: .open)
+    let tests = try Checkout.repository.pointsTable(of: lesson, in: .open)
     #expect(tests.names.reduce(0) { $0 + (tests.points[$1] ?? 0) } == 100)
     #expect(tests.names.allSatisfy { (tests.points[$0] == 0) == PointsTable.isSafetyTest($0) })
-    #expect(try tests.names.count < Checkout.own.pointsTable(of: lesson).names.count)
+    #expect(try tests.names.count < Checkout.repository.pointsTable(of: lesson).names.count)
   }
 }

@@ -27,7 +27,7 @@ struct GrowingServerTests {
       }
     }
     try withCheckout(of: files) { checkout in
-      for (path, text) in try Checkout.own.sources(in: Layout.folder(of: "EmptyServers")) {
+      for (path, text) in try Checkout.repository.sources(in: Layout.folder(of: "EmptyServers")) {
         try checkout.write(text, to: path)
       }
       try start(number, in: checkout)
@@ -135,7 +135,7 @@ struct GrowingServerTests {
       let printed = CapturedOutput()
       let command = try SubmitCommand(parsing: ["4", "--latest"])
       #expect(try command.run(in: Context(checkout: checkout, terminal: printed.terminal)))
-      #expect(printed.results.contains("lesson 4: found no answer to question 1"))
+      #expect(printed.standardOutput.contains("lesson 4: found no answer to question 1"))
     }
   }
 

@@ -118,10 +118,10 @@ struct StartTests {
       #expect(!checkout.exists("Labs/1-LeaderElection/Mine.swift"))
       #expect(try checkout.text(of: ".replaced/1-LeaderElection/2/Mine.swift") == "mine")
       #expect(try checkout.text(of: ".replaced/1-LeaderElection/2/A.swift") == "again")
-      #expect(printed.results.contains("Your previous files were saved in .replaced/1-LeaderElection/2."))
+      #expect(printed.standardOutput.contains("Your previous files were saved in .replaced/1-LeaderElection/2."))
 
       #expect(try ResetCommand(lesson: lesson).run(in: context))
-      #expect(printed.results.contains("Nothing to reset"))
+      #expect(printed.standardOutput.contains("Nothing to reset"))
 
       let error = try #require(throws: CommandError.self) {
         try ResetCommand(lesson: lesson, names: ["B.swift"]).run(in: context)
@@ -198,7 +198,7 @@ struct StartTests {
 
   @Test("start and the handout list the same sections of the paper", arguments: Lesson.all)
   func agreesWithHandout(lesson: Lesson) throws {
-    let handout = try Checkout.own.text(of: lesson.handout)
+    let handout = try Checkout.repository.text(of: lesson.handout)
     for section in lesson.reading.matches(of: /§\d+(\.\d+)*|Figures? \d+/) {
       #expect(handout.contains(section.0), "\(lesson.handout) does not mention \(section.0)")
     }

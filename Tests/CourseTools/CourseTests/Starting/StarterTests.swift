@@ -10,7 +10,7 @@ import Testing
 /// their points, as in `[Votes/late: 2 points]`. Set `RAFTLABS_TELL=1` to regenerate those points.
 @Suite("The starters' lists of requirements", .deadline)
 struct StarterTests {
-  private let checkout = Checkout.own
+  private let checkout = Checkout.repository
 
   @Test("each item names tests of the open form, and states their points", arguments: Lesson.all)
   func points(lesson: Lesson) throws {

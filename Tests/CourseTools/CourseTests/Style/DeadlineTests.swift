@@ -9,10 +9,10 @@ import Testing
 struct DeadlineTests {
   @Test("every suite outside the labs, which have their own watchdog, has a deadline")
   func everySuite() throws {
-    let files = Checkout.own.files(below: "Tests").filter { $0.contains(/^Tests\/\w+\/\w+Tests\/.*\.swift$/) }
+    let files = Checkout.repository.files(below: "Tests").filter { $0.contains(/^Tests\/\w+\/\w+Tests\/.*\.swift$/) }
     #expect(files.count > 200)
     for path in files {
-      let text = try Checkout.own.text(of: path)
+      let text = try Checkout.repository.text(of: path)
       // Top-level declarations end with an unindented brace.
       for declaration in text.components(separatedBy: "\n}\n") where declaration.containsBytes("\n  @Test") {
         let heading = declaration.components(separatedBy: "\n  @Test")[0]

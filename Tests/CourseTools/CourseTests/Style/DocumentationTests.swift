@@ -8,7 +8,7 @@ import Testing
 
 @Suite("Documentation", .deadline)
 struct DocumentationTests {
-  private static let checkout = Checkout.own
+  private static let checkout = Checkout.repository
   private static let documents =
     ["README.md", "Sources/README.md"]
     + [".github", "Notes", "Labs"].flatMap(checkout.files(below:)).filter { $0.hasSuffix(".md") }
@@ -88,7 +88,7 @@ struct DocumentationTests {
     let path = "Notes/questions.md"
     for question in try checkout.text(of: path).split(separator: "\n## ").dropFirst() {
       let links = MarkdownLink.all(in: String(question), at: path)
-      #expect(links.contains { $0.path.hasPrefix(StoryFile.folder + "/") }, "\(question.prefix(60))")
+      #expect(links.contains { $0.path.hasPrefix(ScenarioFile.folder + "/") }, "\(question.prefix(60))")
     }
   }
 

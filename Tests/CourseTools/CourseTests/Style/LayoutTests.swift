@@ -18,7 +18,7 @@ struct LayoutTests {
     let targets: [Target]
   }
 
-  private let checkout = Checkout.own
+  private let checkout = Checkout.repository
 
   /// Runs `swift package COMMAND` with a build folder of its own.
   private func swiftPackage(_ command: String, in package: Checkout) throws -> (succeeded: Bool, output: String) {

@@ -9,7 +9,7 @@ import Testing
 /// Rules about the structure of the sources that neither the compiler nor the formatter checks.
 @Suite("Style", .deadline)
 struct StyleTests {
-  private let checkout = Checkout.own
+  private let checkout = Checkout.repository
 
   @Test("lessons import only their prerequisites and the vocabulary; the simulator and the tools import no lesson")
   func layers() throws {

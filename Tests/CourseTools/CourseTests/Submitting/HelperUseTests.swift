@@ -82,7 +82,9 @@ struct HelperUseTests {
     try withLabs("public func median() {}", "func f() { median() }") { checkout in
       let printed = CapturedOutput()
       _ = try SubmitCommand(lessons: [Self.second]).run(in: Context(checkout: checkout, terminal: printed.terminal))
-      #expect(printed.results.contains("`median()`") && printed.results.contains("\(Self.first.labFolder)/A.swift"))
+      #expect(
+        printed.standardOutput.contains("`median()`")
+          && printed.standardOutput.contains("\(Self.first.labFolder)/A.swift"))
       let archive = String(decoding: try checkout.bytes(of: "submission-2.zip"), as: UTF8.self).filter {
         !$0.isWhitespace
       }

@@ -103,7 +103,7 @@ struct UnansweredQuestionsTests {
 
   @Test("each lab's template is unanswered until there is text below each question", arguments: Lesson.all)
   func realTemplate(lesson: Lesson) {
-    let questions = WrittenQuestions(of: lesson, in: .own)
+    let questions = WrittenQuestions(of: lesson, in: .repository)
     let template = questions.template
     #expect(questions.unanswered(in: template).count == template.ranges(of: "## Question").count)
     #expect(questions.unanswered(in: template.replacing("\n## ", with: "No.\n## ") + "No.").isEmpty)
@@ -121,7 +121,7 @@ struct UnansweredQuestionsTests {
       let printed = CapturedOutput()
       let context = Context(checkout: checkout, terminal: printed.terminal)
       #expect(try SubmitCommand(lessons: lessons, format: .json).run(in: context))
-      let receipt = try JSONDecoder().decode(Receipt.self, from: Data(printed.results.utf8))
+      let receipt = try JSONDecoder().decode(Receipt.self, from: Data(printed.standardOutput.utf8))
       let expected = [
         "lesson 1: found no answer to question 2 in \(lessons[0].answers)",
         "lesson 2: found no answer to questions 1, 2 and 3 in \(lessons[1].answers)",

@@ -48,7 +48,7 @@ struct LineEndTests {
       let printed = CapturedOutput()
       let context = Context(checkout: checkout, terminal: printed.terminal)
       #expect(try HintCommand(target: .hole("1.1", of: lesson), mode: .all).run(in: context))
-      #expect(printed.results.contains("  3. More:\n\n         a\n"))
+      #expect(printed.standardOutput.contains("  3. More:\n\n         a\n"))
       let progress = try checkout.text(of: Progress.file).replacing("\n", with: "\r\n")
       try checkout.write(progress, to: Progress.file)
       #expect(try checkout.progress.hintsShown(for: "1.1") == 3)
@@ -60,6 +60,6 @@ struct LineEndTests {
 
   @Test("git uses LF line endings in every checkout")
   func hasAttributes() throws {
-    #expect(try Checkout.own.text(of: ".gitattributes").contains("* text=auto eol=lf\n"))
+    #expect(try Checkout.repository.text(of: ".gitattributes").contains("* text=auto eol=lf\n"))
   }
 }

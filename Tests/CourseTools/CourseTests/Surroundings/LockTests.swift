@@ -27,7 +27,7 @@ struct LockTests {
       }
       let ranAfterRelease = try FolderLock.withLock(folder, on: terminal) { isReleased.withLock { $0 } }
       #expect(ranAfterRelease)
-      #expect(printed.notes.lines == ["Waiting for another `lab` command that is using \(folder.path) …"])
+      #expect(printed.standardError.lines == ["Waiting for another `lab` command that is using \(folder.path) …"])
       #expect(try FolderLock(folder) != nil, "the lock is released at the end")
     }
   }

@@ -32,8 +32,8 @@ struct ReadOnlyTests {
     try withReadOnlyCheckout { context, printed in
       let isSuccess = try MapCommand().run(in: context)
       #expect(isSuccess)
-      #expect(printed.results.contains("1  Leader election"))
-      #expect(printed.notes.isEmpty)
+      #expect(printed.standardOutput.contains("1  Leader election"))
+      #expect(printed.standardError.isEmpty)
     }
   }
 
@@ -42,8 +42,8 @@ struct ReadOnlyTests {
     try withReadOnlyCheckout { context, printed in
       let isSuccess = try HintCommand(target: .hole("1.1", of: lesson)).run(in: context)
       #expect(isSuccess)
-      #expect(printed.results.contains("  1. a\n"))
-      #expect(printed.notes.contains("this hint was not recorded"))
+      #expect(printed.standardOutput.contains("  1. a\n"))
+      #expect(printed.standardError.contains("this hint was not recorded"))
       #expect(try HintCommand(target: .lesson(lesson)).run(in: context))
     }
   }
@@ -53,8 +53,8 @@ struct ReadOnlyTests {
     try withReadOnlyCheckout { context, printed in
       let isSuccess = try DiffCommand(lesson: lesson, spoil: true).run(in: context)
       #expect(isSuccess)
-      #expect(printed.results.contains("Hole 1.1"))
-      #expect(printed.notes.isEmpty)
+      #expect(printed.standardOutput.contains("Hole 1.1"))
+      #expect(printed.standardError.isEmpty)
     }
   }
 

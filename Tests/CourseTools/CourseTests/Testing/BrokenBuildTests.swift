@@ -77,7 +77,7 @@ struct BrokenBuildTests {
 
   @Test("the verdict names the lesson whose files do not compile")
   func namesBrokenLesson() {
-    func verdict(on locations: [String], _ source: CodeSource = .ownStack) -> String {
+    func verdict(on locations: [String], _ source: CodeSource = .allLabs) -> String {
       let brokenBuild = BrokenBuild(output: errors(in: locations), lesson: Lesson.all[1], source: source)
       return String(brokenBuild.text.lines.last ?? "")
     }

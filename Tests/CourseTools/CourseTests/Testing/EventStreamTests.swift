@@ -7,7 +7,7 @@ import Testing
 
 @Suite("From test events to verdicts", .deadline)
 struct EventStreamTests {
-  private let trap = Termination(kind: .trapped, words: "trapped")
+  private let trap = Termination(kind: .trapped, reason: "trapped")
 
   /// The results from an event stream with these lines, if its process then trapped.
   private func results(_ lines: String...) throws -> [TestResult] {
@@ -95,7 +95,7 @@ struct EventStreamTests {
     #expect(results[0].failures.map(\.headline) == ["two leaders"])
     #expect(results[0].failures[0].run == Run(servers: 3, seed: 7))
     #expect(results[0].failures[0].failing == 2)
-    #expect(results[0].failures[0].played == 20)
+    #expect(results[0].failures[0].seedCount == 20)
   }
 
   @Test("a test that started but did not end is blamed for the crash")
@@ -103,15 +103,15 @@ struct EventStreamTests {
     let results = try results(
       began("A/a"), ended("A/a"), began("A/b"), ended("A/b"), began("A/b"), run("A/b", seed: 8), run("A/b", seed: 9))
     #expect(results.map(\.passed) == [true, false])
-    #expect(results[1].death == trap)
+    #expect(results[1].termination == trap)
     #expect(results[1].lastRun == Run(servers: 3, seed: 9))
   }
 
   @Test("the watchdog's reason takes precedence over the inferred one")
   func prefersWatchdogReason() throws {
-    for kind in [Termination.Kind.endless, .memory, .exited] {
+    for kind in [Termination.Kind.timedOut, .memory, .exited] {
       let stopped = #"{"event":"stopped","kind":"\#(kind.rawValue)","test":"A/a","why":"did what it did"}"#
-      #expect(try results(began("A/a"), stopped)[0].death == Termination(kind: kind, words: "did what it did"))
+      #expect(try results(began("A/a"), stopped)[0].termination == Termination(kind: kind, reason: "did what it did"))
     }
   }
 
@@ -146,7 +146,7 @@ struct EventStreamTests {
     ])
   func parsesCrashCause(output: String, expectedCause: String) {
     let process = TestProcessResult(events: [], exitStatus: .exited(1), output: output)
-    let cause = process.cause?.words ?? ""
+    let cause = process.cause?.reason ?? ""
     #expect(cause.contains(expectedCause), "\(cause)")
   }
 
@@ -156,8 +156,8 @@ struct EventStreamTests {
       events: [], exitStatus: .signalled(9), output: "", killReason: .unresponsive(seconds: 70))
     let outOfMemory = TestProcessResult(
       events: [], exitStatus: .signalled(9), output: "", killReason: .memory(mebibytes: 5))
-    #expect(unresponsive.cause?.kind == .endless)
-    #expect(outOfMemory.cause?.words == "used more than 5 MiB of memory")
+    #expect(unresponsive.cause?.kind == .timedOut)
+    #expect(outOfMemory.cause?.reason == "used more than 5 MiB of memory")
   }
 
   @Test("test names are matched exactly, even if they contain regular expression syntax")

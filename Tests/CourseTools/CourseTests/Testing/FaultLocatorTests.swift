@@ -80,7 +80,7 @@ struct FaultLocatorTests {
   @Test("a trap names the student's innermost function, and nothing without a backtrace")
   func followsTrap() {
     var trap = passing("B/a", [])
-    trap.death = Termination(kind: .trapped, words: "")
+    trap.termination = Termination(kind: .trapped, reason: "")
     func suspects(lines: Int...) -> [String] {
       let stack = CallStack(lines.map { CallStack.StackFrame(function: "", path: "A.swift", line: $0) })
       return locator([failing("A/a", [0]), trap]).suspects(ofTerminated: trap, stack: stack, in: URL(filePath: "/p"))

@@ -21,7 +21,7 @@ struct OwnTestFilesTests {
 
   @Test("none of the course's tests counts as a student's", arguments: Lesson.all)
   func courseHasNone(lesson: Lesson) throws {
-    #expect(try OwnTestFiles(of: lesson, in: .own).paths.allSatisfy { $0.contains("/My") })
+    #expect(try OwnTestFiles(of: lesson, in: .repository).paths.allSatisfy { $0.contains("/My") })
   }
 
   @Test(

@@ -25,7 +25,7 @@ struct PostMortemTests {
   private func crashedTest(_ run: Run?) -> TestResult {
     TestResult(
       test: "Logs/receives", title: "", points: 1, section: "", lastRun: run,
-      death: Termination(kind: .trapped, words: "trapped: Index out of range"))
+      termination: Termination(kind: .trapped, reason: "trapped: Index out of range"))
   }
 
   @Test("the backtrace gives the innermost lesson frame and the test's statement")
@@ -64,10 +64,10 @@ struct PostMortemTests {
   func showsArguments() {
     let text = """
         func stores() {
-          for (terms, _, index) in noted(cases) {
+          for (terms, _, index) in tracked(cases) {
             var log = Log(terms)
             let other = 1
-            for zeros in noted([0, 9]) {
+            for zeros in tracked([0, 9]) {
               log.store(
                 zeros, after: index)
       """

@@ -14,7 +14,7 @@ struct ReportTests {
   private func result(_ test: String, failures: [Failure] = [], termination: Termination? = nil) -> TestResult {
     TestResult(
       test: test, title: "a title", points: 5, section: "§5.2", seconds: 0.125, failures: failures,
-      lastRun: Run(servers: 3, seed: 7), death: termination)
+      lastRun: Run(servers: 3, seed: 7), termination: termination)
   }
 
   /// A failure in a run that reached these open holes.
@@ -81,7 +81,7 @@ struct ReportTests {
   @Test("an open hole in an earlier lesson comes first, regardless of which holes the tests reached")
   func namesEarlierHoles() {
     let grade = Grade(
-      lesson: Lesson.all[1], source: .ownStack,
+      lesson: Lesson.all[1], source: .allLabs,
       results: [result("A/bad", failures: [failure("no leader", holes: ["1.7", "2.3"])])],
       openHoles: [
         OpenHole(number: "1.1", file: "A.swift", line: 3), OpenHole(number: "1.7", file: "B.swift", line: 5),
@@ -93,7 +93,7 @@ struct ReportTests {
   @Test("a test that terminates its process fails, even if it reached an open hole")
   func crashAtOpenHole() {
     let crashed = result(
-      "A/dies", failures: [failure("x", holes: ["1.1"])], termination: Termination(kind: .trapped, words: "trapped"))
+      "A/dies", failures: [failure("x", holes: ["1.1"])], termination: Termination(kind: .trapped, reason: "trapped"))
     #expect(crashed.verdict == .failed)
     #expect(result("A/open", failures: [failure("x", holes: ["1.1"])]).verdict == .open)
     #expect(result("A/good").verdict == .passed)
@@ -107,14 +107,15 @@ struct ReportTests {
       return String(Report(grade: grade, terminal: terminal).text.lines[0])
     }
     #expect(heading(.labs) == "Lesson 3, persistence: your files in Labs/3-Persistence")
-    #expect(heading(.ownStack) == heading(.labs) + ", with your own lessons 1 and 2")
-    #expect(CodeSource.ownStack.description(for: lesson, own: [lesson]) == "your files in Labs/1-LeaderElection")
+    #expect(heading(.allLabs) == heading(.labs) + ", with your own lessons 1 and 2")
+    #expect(CodeSource.allLabs.description(for: lesson, own: [lesson]) == "your files in Labs/1-LeaderElection")
   }
 
   /// A failure on `failing` of `seedCount` seeds, in a cluster of this size.
   private func failure(_ servers: Int, failing: Int = 1, of seedCount: Int = 1, _ headline: String) -> Failure {
     Failure(
-      run: Run(servers: servers, seed: 7), failing: failing, played: seedCount, property: "Liveness", section: "§5.2",
+      run: Run(servers: servers, seed: 7), failing: failing, seedCount: seedCount, property: "Liveness",
+      section: "§5.2",
       headline: headline, report: "REPORT")
   }
 
@@ -179,7 +180,7 @@ struct ReportTests {
 
   @Test("a crash is reported with its last event and the command that replays it")
   func reportsCrash() {
-    let crashed = result("A/dies", termination: Termination(kind: .trapped, words: "trapped"))
+    let crashed = result("A/dies", termination: Termination(kind: .trapped, reason: "trapped"))
     let trace = ["names"] + (1...30).map { "event \($0)" }
     let text = PostMortem(result: crashed, lesson: 1, source: .labs, rerun: .terminated(trace: trace)).text
     #expect(text.contains("The run with 3 servers and seed 7 trapped"))
@@ -187,13 +188,13 @@ struct ReportTests {
     #expect(text.contains("The run stopped during this event:\n\n  event 30"))
     #expect(text.hasSuffix("swift run lab replay 1 A/dies --servers 3 --seed 7"))
     #expect(
-      PostMortem(result: crashed, lesson: 2, source: .ownStack, rerun: .terminated(trace: trace)).text.hasSuffix(
+      PostMortem(result: crashed, lesson: 2, source: .allLabs, rerun: .terminated(trace: trace)).text.hasSuffix(
         "--seed 7 --mine"))
   }
 
   @Test("a crash names the unfilled holes that its run had reached")
   func blamesHoles() {
-    let crashed = result("A/dies", termination: Termination(kind: .trapped, words: "trapped"))
+    let crashed = result("A/dies", termination: Termination(kind: .trapped, reason: "trapped"))
     var postMortem = PostMortem(result: crashed, lesson: 1, source: .labs, rerun: .terminated(trace: []))
     #expect(!postMortem.text.contains("unfilled"))
     postMortem.holes = ["1.3"]
@@ -202,7 +203,7 @@ struct ReportTests {
 
   @Test("a crash that does not recur in the same run is reported as nondeterminism")
   func reportsNondeterminism() {
-    let crashed = result("A/dies", termination: Termination(kind: .exited, words: "called exit"))
+    let crashed = result("A/dies", termination: Termination(kind: .exited, reason: "called exit"))
     let text = PostMortem(result: crashed, lesson: 1, source: .labs, rerun: .completed).text
     #expect(text.contains("the code is not deterministic"))
   }

@@ -11,7 +11,7 @@ struct ReportedFailureTests {
     _ servers: Int = 3, failing: Int = 1, of seedCount: Int = 1, holes: [String] = []
   ) -> Failure {
     Failure(
-      run: servers == 0 ? nil : Run(servers: servers, seed: 7), failing: failing, played: seedCount, property: "P",
+      run: servers == 0 ? nil : Run(servers: servers, seed: 7), failing: failing, seedCount: seedCount, property: "P",
       section: "§5.2", holes: holes, headline: "", report: "")
   }
 
@@ -20,7 +20,7 @@ struct ReportedFailureTests {
   {
     TestResult(
       test: test, title: "", points: 1, section: "", failures: failures, lastRun: Run(servers: 3, seed: seed),
-      sizes: failures.contains { $0.run == nil } ? [] : [3], death: termination)
+      sizes: failures.contains { $0.run == nil } ? [] : [3], termination: termination)
   }
 
   /// The name of the test that the report describes in full.
@@ -65,9 +65,9 @@ struct ReportedFailureTests {
 
   @Test(
     "a crash or a hang is shown, even if an earlier test reached an open hole",
-    arguments: [Termination.Kind.trapped, .endless])
+    arguments: [Termination.Kind.trapped, .timedOut])
   func showsTraps(kind: Termination.Kind) {
-    let trap = result("Rules/trap", termination: Termination(kind: kind, words: ""))
+    let trap = result("Rules/trap", termination: Termination(kind: kind, reason: ""))
     #expect(reportedTest(result("Quorums/open", failure(0, holes: ["1.9"])), trap) == "Rules/trap")
   }
 
@@ -83,7 +83,7 @@ struct ReportedFailureTests {
     "a crash in the first run ranks like a scripted failure, and a later crash like a randomized one"
   )
   func ranksCrashes() {
-    let termination = Termination(kind: .exited, words: "called exit")
+    let termination = Termination(kind: .exited, reason: "called exit")
     let random = result("B/random", failure(failing: 3, of: 3))
     #expect(reportedTest(random, result("C/crash", termination: termination)) == "C/crash")
     #expect(reportedTest(result("A/crash", termination: termination, seed: 9), random) == "B/random")

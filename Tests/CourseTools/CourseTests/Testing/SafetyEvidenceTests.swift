@@ -100,7 +100,7 @@ struct SafetyEvidenceTests {
   func crash() throws {
     var trapped = TestResult(test: "LongRuns/faults", title: "", points: 1, section: "", sizes: [5])
     trapped.lastRun = Run(servers: 5, seed: 2)
-    trapped.death = Termination(kind: .trapped, words: "trapped: Index out of range")
+    trapped.termination = Termination(kind: .trapped, reason: "trapped: Index out of range")
     let text = try report(componentFailure, trapped).summary(fitting: 22)
     #expect(
       text.contains("Crash: The run trapped: Index out of range\nReplay:  swift run lab replay 6 LongRuns/faults"))

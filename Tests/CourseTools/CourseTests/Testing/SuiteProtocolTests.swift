@@ -6,7 +6,7 @@ import Testing
 @Suite("The protocol between the tools and a test process", .deadline)
 struct SuiteProtocolTests {
   private let failure = Failure(
-    run: Run(servers: 3, seed: .max), failing: 2, played: 20, property: "Votes", section: "§5.2", holes: ["1.2"],
+    run: Run(servers: 3, seed: .max), failing: 2, seedCount: 20, property: "Votes", section: "§5.2", holes: ["1.2"],
     headline: "h", report: "a\nb", recording: "pages/1.jsonl", events: 9)
 
   @Test("each event is one line with fixed field names, and decodes to the same event")
@@ -32,7 +32,8 @@ struct SuiteProtocolTests {
           + #""section":"","seed":0,"servers":0,"test":"A/a"}"#
       ),
       (
-        .stopped(Termination(kind: .exited, words: "w")), #"{"event":"stopped","kind":"exited","test":"A/a","why":"w"}"#
+        .stopped(Termination(kind: .exited, reason: "w")),
+        #"{"event":"stopped","kind":"exited","test":"A/a","why":"w"}"#
       ),
       (.ended(seconds: 0.25), #"{"event":"ended","seconds":0.25,"test":"A/a"}"#),
     ]

@@ -26,7 +26,7 @@ struct SummaryTests {
         role: role(of: $0))
     }
     var failure = Failure(
-      run: Run(servers: 3, seed: 7), failing: 2, played: 9, property: "Election Safety", section: "§5.2",
+      run: Run(servers: 3, seed: 7), failing: 2, seedCount: 9, property: "Election Safety", section: "§5.2",
       category: .safety,
       headline: "Expected one leader, but there are two.", report: "REPORT")
     failure.diagnosis = diagnosis

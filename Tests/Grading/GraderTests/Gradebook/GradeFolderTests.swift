@@ -125,7 +125,7 @@ struct GradeFolderTests {
 
   @Test("received.json can be read in format 1, and a newer format is rejected")
   func readsReceived() throws {
-    let fixture = Checkout.own.url("Tests/Grading/GraderTests/Fixtures/received-1")
+    let fixture = Checkout.repository.url("Tests/Grading/GraderTests/Fixtures/received-1")
     #expect(try GradeReports(in: fixture).readUngraded(counting: .latest).map(\.attempt.account) == ["4101"])
     try withCheckout(of: []) { folder in
       try folder.write(#"{"format": 2}"#, to: "received.json")

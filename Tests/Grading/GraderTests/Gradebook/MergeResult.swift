@@ -41,7 +41,7 @@ struct MergeResult {
       } catch let error as CommandError {
         errorMessage = error.message
       }
-      report = printed.results + printed.notes
+      report = printed.standardOutput + printed.standardError
       importFile = try? folder.text(of: "all/roster.csv")
       table = (try? folder.text(of: "all/grades.csv")) ?? ""
     }

@@ -39,7 +39,7 @@ struct SampleFolder {
     } catch let error as CommandError {
       return error.message
     }
-    return printed.results
+    return printed.standardOutput
   }
 
   /// The cells below a heading of a CSV file; empty if it has no such column.

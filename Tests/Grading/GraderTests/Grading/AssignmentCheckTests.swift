@@ -64,15 +64,15 @@ struct AssignmentCheckTests {
 
   @Test("a repository's starter code does not count as submitted, but that in an archive does")
   func readsContents() throws {
-    let course = try CourseCopy(of: .own, for: Lesson.list("1-2"))
+    let course = try CourseCopy(of: .repository, for: Lesson.list("1-2"))
     let starters = Dictionary(
-      uniqueKeysWithValues: try Lesson.all.prefix(4).map(\.labFolder).flatMap(Checkout.own.sources))
+      uniqueKeysWithValues: try Lesson.all.prefix(4).map(\.labFolder).flatMap(Checkout.repository.sources))
     let files = starters.merging(course.solutions(of: [Lesson.all[0]])) { _, solution in solution }
       .mapValues { Array($0.utf8) }
     var submission = Submission(name: "ann", files: files, remarks: [])
-    #expect(AssignmentCheck.Contents(of: submission, in: course, checkout: .own).labs == [1])
+    #expect(AssignmentCheck.Contents(of: submission, in: course, checkout: .repository).labs == [1])
     submission.origin = SubmissionOrigin(version: .current, lacksRubric: false, lessons: [2, 5])
-    #expect(AssignmentCheck.Contents(of: submission, in: course, checkout: .own).labs == [1, 2])
+    #expect(AssignmentCheck.Contents(of: submission, in: course, checkout: .repository).labs == [1, 2])
   }
 
   @Test("the summary warns if most of a class lacks a lab")

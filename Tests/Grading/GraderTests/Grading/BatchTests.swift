@@ -31,7 +31,7 @@ struct BatchTests {
       try batch.grade(with: submissionGrader, jobs: 1)
       let error = #expect(throws: CommandError.self) { try batch.requireAllGraded() }
       #expect(error?.message.contains("ben") == true)
-      #expect(printed.notes.contains("ben: cannot write"))
+      #expect(printed.standardError.contains("ben: cannot write"))
       #expect(batch.grades.map(\.submission) == ["ann", "cyd"])
       #expect(GradeReports(in: URL(filePath: output)).readGrades().map(\.isolation) == [.current, .current])
 

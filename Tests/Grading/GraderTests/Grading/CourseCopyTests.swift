@@ -11,7 +11,7 @@ struct CourseCopyTests {
   func usesNamesOfEarlierRelease() throws {
     let component = "Labs/7-Availability/Tenure.swift"
     let server = "Labs/7-Availability/AvailableServer.swift"
-    let copy = try CourseCopy(of: .own)
+    let copy = try CourseCopy(of: .repository)
     // An earlier release called the leader's state `Tenure`.
     let earlierReleaseFiles = copy.addingStarterFiles([component: "public struct Tenure {}"], of: Lesson.all)
     #expect(earlierReleaseFiles[server]?.contains("var tenure: Tenure?") == true)
@@ -66,7 +66,7 @@ struct CourseCopyTests {
 
   @Test("the copy contains every course module that its files import")
   func containsImportedModules() throws {
-    let files = try CourseCopy(of: .own).files
+    let files = try CourseCopy(of: .repository).files
     let imports = files.values.flatMap { $0.matches(of: /(?m)^ *import (\w+)$/).map { String($0.1) } }
     let folders = Set(imports).compactMap { Layout.folders[$0] }
     #expect(folders.count > Lesson.all.count)

@@ -105,7 +105,7 @@ struct FeedbackTests {
 
   @Test("a submission's answers are kept, but are not compiled")
   func keepsAnswers() throws {
-    var submission = try Submission(at: Fixture.url("archive-4.zip"), of: .own)
+    var submission = try Submission(at: Fixture.url("archive-4.zip"), of: .repository)
     #expect(submission.answers == [1: "Any two majorities overlap.\n"] && submission.remarks.isEmpty)
     #expect(submission.files.keys.allSatisfy { $0.hasSuffix(".swift") })
     let digest = submission.digest

@@ -68,7 +68,7 @@ struct HostileTests {
 
   /// The solution of lesson 1, as a student would submit it.
   private func solution() throws -> [String: String] {
-    let checkout = Checkout.own
+    let checkout = Checkout.repository
     let names = checkout.files(in: "Sources/1-LeaderElection", endingIn: ".swift")
     return Dictionary(
       uniqueKeysWithValues: try names.map {
@@ -97,8 +97,10 @@ struct HostileTests {
     let grade = try JSONDecoder().decode(SubmissionGrade.self, from: Data(text.utf8))
     let percent = grade.points * 100 / max(1, grade.of)
     #expect(points.contains(percent), "\(name) earns \(percent) of 100: \(text.prefix(600))")
+    // The file also contains the submission's name, which must not count as a match.
+    let report = text.replacing("\"\(name)\"", with: "")
     for phrase in phrases {
-      let isReported = text.contains(phrase)
+      let isReported = report.contains(phrase)
       #expect(isReported, "the report of \(name) does not contain \"\(phrase)\"")
     }
   }

@@ -84,8 +84,7 @@ struct LabGradeTests {
   func reportsTermination() throws {
     var terminatedResult = result("A/b")
     terminatedResult.lastRun = Run(servers: 3, seed: 12)
-    // `death` records how the test's process was terminated.
-    terminatedResult.death = Termination(kind: .exited, words: "called exit")
+    terminatedResult.termination = Termination(kind: .exited, reason: "called exit")
     let lab = try grade([result("A/a"), terminatedResult])
     #expect(lab.tests[1].headline == "the run called exit")
     #expect(lab.tests[1].replay == "swift run lab replay 1 A/b --servers 3 --seed 12")
@@ -117,7 +116,7 @@ struct LabGradeTests {
   func reportsExceededLimit() throws {
     var terminatedResult = result("A/b")
     // `crowded` means that the process exceeded its limit on disk space or tasks.
-    terminatedResult.death = Termination(kind: .crowded, words: "wrote more than 1024 MiB to disk")
+    terminatedResult.termination = Termination(kind: .resourceLimit, reason: "wrote more than 1024 MiB to disk")
     #expect(try grade([result("A/a"), terminatedResult]).remarks == ["1 test: wrote more than 1024 MiB to disk"])
   }
 }

@@ -12,7 +12,7 @@ struct SimilarityTests {
   private typealias Files = [String: String]
 
   private func files(in folder: String, as prefix: String = "") throws -> Files {
-    let sources = try Checkout.own.sources(in: folder)
+    let sources = try Checkout.repository.sources(in: folder)
     return Files(uniqueKeysWithValues: sources.map { (prefix + $0.path.dropFirst(folder.count + 1), $0.text) })
   }
 
@@ -38,8 +38,8 @@ struct SimilarityTests {
       }
       let printed = CapturedOutput()
       try SimilarCommand(parsing: [folder.root.path, "--format", format])
-        .run(in: Context(checkout: .own, terminal: printed.terminal))
-      return printed.results
+        .run(in: Context(checkout: .repository, terminal: printed.terminal))
+      return printed.standardOutput
     }
   }
 

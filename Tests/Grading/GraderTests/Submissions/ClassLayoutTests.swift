@@ -78,7 +78,7 @@ struct ClassLayoutTests {
   }
 
   @Test("a whole checkout of the course has one author")
-  func acceptsCheckout() { #expect(LabCopies(at: Checkout.own.root).authorshipWarning == nil) }
+  func acceptsCheckout() { #expect(LabCopies(at: Checkout.repository.root).authorshipWarning == nil) }
 
   @Test("a submission that may have several authors is left ungraded, unless a learning system names its student")
   func skipsAmbiguousSubmission() throws {

@@ -22,7 +22,7 @@ struct GradeFolderVersionTests {
     case "compare": try CompareCommand(parsing: arguments.dropFirst()).run(in: context)
     default: _ = try GradeCommand(options: GradeOptions(parsing: arguments), context: context).run()
     }
-    return printed.results + printed.notes
+    return printed.standardOutput + printed.standardError
   }
 
   /// Runs `body` with copies of the grade folders of course versions 1 to 6, each named after its version.

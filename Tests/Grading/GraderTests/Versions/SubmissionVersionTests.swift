@@ -13,7 +13,7 @@ struct SubmissionVersionTests {
 
   /// The archive that `lab submit` wrote in this version of the course.
   private func archive(_ version: Int) throws -> Submission {
-    try Submission(at: Fixture.url("archive-\(version).zip"), of: .own)
+    try Submission(at: Fixture.url("archive-\(version).zip"), of: .repository)
   }
 
   /// A grader in a folder without Git history, which therefore cannot check out the tests of course version 1.
@@ -31,7 +31,7 @@ struct SubmissionVersionTests {
       for (path, text) in files.merging(["submission.json": manifest], uniquingKeysWith: { $1 }) {
         try folder.write(text, to: "alice/\(path)")
       }
-      let submission = try Submission(at: folder.url("alice"), of: .own)
+      let submission = try Submission(at: folder.url("alice"), of: .repository)
       labs = try makeGrader(flags: flags, in: folder).gradeByVersion(submission, from: 7, on: .silent) {
         LabGrade(lesson: $0.lesson.number, title: "", stack: $0.stack, state: .notCompiled("error"), tests: [])
       }
@@ -70,7 +70,7 @@ struct SubmissionVersionTests {
   func ignoresDamagedResults() throws {
     try withCheckout(of: ["ann/\(Self.electionPath)"]) { folder in
       try folder.write(#"{"courseVersion": 6, "hasRubric": false, "results": [7]}"#, to: "ann/submission.json")
-      let submission = try Submission(at: folder.url("ann"), of: .own)
+      let submission = try Submission(at: folder.url("ann"), of: .repository)
       #expect(submission.origin == SubmissionOrigin(version: .init(rawValue: 6), lacksRubric: true))
       #expect(submission.remarks.joined().contains("submission.json: skipped because it is damaged"))
     }
@@ -81,7 +81,7 @@ struct SubmissionVersionTests {
     try withCheckout(of: ["ann/\(Self.electionPath)"]) { folder throws in
       func origin(adding path: String, _ text: String = "") throws -> SubmissionOrigin? {
         try folder.write(text, to: "ann/\(path)")
-        return try Submission(at: folder.url("ann"), of: .own).origin
+        return try Submission(at: folder.url("ann"), of: .repository).origin
       }
       #expect(try origin(adding: "Package.swift", #"Package(name: "Mine")"#) == nil)
       #expect(try origin(adding: "Package.swift", #"Package(name: "RaftLabs")"#)?.version == .second)
@@ -95,7 +95,7 @@ struct SubmissionVersionTests {
   @Test("no current lab or solution is mistaken for an old one", arguments: Lesson.all)
   func recognizesCurrentFiles(lesson: Lesson) throws {
     for folder in [lesson.labFolder, lesson.sourceFolder] {
-      let files = try Checkout.own.sources(in: folder)
+      let files = try Checkout.repository.sources(in: folder)
       #expect(!files.isEmpty)
       for (path, text) in files { #expect(LabVersion(of: [path: text], in: lesson) == .current, "\(path)") }
     }
@@ -184,7 +184,7 @@ struct SubmissionVersionTests {
         let context = Context(checkout: folder, terminal: printed.terminal)
         try Batch(entries: entries, options: options, reports: reports, context: context)
           .grade(with: submissionGrader, jobs: 1)
-        return printed.notes.contains("(already graded)")
+        return printed.standardError.contains("(already graded)")
       }
       #expect(try !gradeAndCheckReuse() && !gradeAndCheckReuse())
 

@@ -34,7 +34,7 @@ struct ConventionTests {
     for seed: UInt64 in 1...10 {
       var cluster = try startedCluster(enforcing: .only([.electionTimer]), servers: servers, seed: seed)
       try cluster.proposeUnderFaults()
-      try cluster.recover()
+      try cluster.healAndExpectConvergence()
       #expect(cluster.committed.last?.content == .command(command("end")))
     }
   }
@@ -52,7 +52,7 @@ struct ConventionTests {
 
     cluster.isolate(3)
     cluster.dropAll()
-    let stalledReplication = #expect(throws: Violation.self) { try cluster.store(1, from: 1, at: 3) }
+    let stalledReplication = #expect(throws: Violation.self) { try cluster.replicateEntry(1, from: 1, to: 3) }
     #expect(stalledReplication?.category == .progress)
   }
 

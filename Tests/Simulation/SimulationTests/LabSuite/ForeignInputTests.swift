@@ -27,7 +27,7 @@ struct ForeignInputTests {
         cluster.recordInjections(allowingForeign: allowingForeign)
         return cluster
       },
-      story: { cluster in
+      script: { cluster in
         try cluster.send(entries([1, 1]), to: 2)
         try script(&cluster)
         throw Violation(check, "It failed.")
@@ -67,7 +67,7 @@ struct ForeignInputTests {
   func foreignMessage(input: (message: Message, reason: String), check: Check) {
     let reported = violation(check) { cluster in
       try cluster.inject(input.message, from: 1, to: 2)
-      try cluster.inject(cluster.request(of: 9, last: .origin), from: 3, to: 2)
+      try cluster.inject(cluster.voteRequest(term: 9, last: .origin), from: 3, to: 2)
     }
     #expect(reported?.check == .convention(check.property))
     #expect(reported?.scriptedInput?.contains(input.reason) == true)
@@ -75,14 +75,14 @@ struct ForeignInputTests {
 
   @Test("a message from a non-member is foreign")
   func nonMember() {
-    let reported = violation { try $0.inject($0.request(of: 2, last: .origin), from: 4, to: 2) }
+    let reported = violation { try $0.inject($0.voteRequest(term: 2, last: .origin), from: 4, to: 2) }
     #expect(reported?.category == .convention)
   }
 
   @Test("foreign input in a branch affects only a failure in that branch", arguments: [false, true])
   func branch(failsInBranch: Bool) {
     let reported = violation { cluster in
-      try cluster.branch { cluster in
+      try cluster.runOnCopy { cluster in
         try cluster.inject(Self.batch, from: 1, to: 2)
         try require(!failsInBranch, .safety(.logMatching), "The branch failed.")
       }

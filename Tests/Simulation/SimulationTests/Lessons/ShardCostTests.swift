@@ -38,7 +38,7 @@ struct ShardCostTests {
   private func makeRandomCalls(perClient count: Int, in cluster: inout Cluster) throws {
     for _ in 0..<count {
       for client in cluster.clients {
-        let key = "key\(cluster.number(in: 1...1200))"
+        let key = "key\(cluster.randomNumber(in: 1...1200))"
         let command: StoreCommand = cluster.chance(0.5) ? .get(key) : .put(key, Array(repeating: 0, count: 100))
         cluster.call(ShardCommand.store(command.bytes).bytes, by: client)
       }

@@ -5,7 +5,7 @@ import Foundation
 ///
 /// The recordings are committed, so that pages can show a story without compiling any lesson. `StoryTests` checks
 /// that they are up to date.
-package struct StoryFile: Encodable {
+package struct ScenarioFile: Encodable {
   package static let folder = "Notes/stories"
   /// The stories of the website's front page and tour.
   package static let tourFolder = "\(folder)/tour"
@@ -49,11 +49,11 @@ package struct StoryFile: Encodable {
   /// others, by name. `skip` receives a message about any other Markdown file.
   package static func all(
     in folder: String = folder, of checkout: Checkout, skip: (String) -> Void = { _ in }
-  ) throws -> [StoryFile] {
+  ) throws -> [ScenarioFile] {
     try checkout.files(in: folder, endingIn: ".md").map { "\(folder)/\($0)" }
       .filter { folder == tourFolder || !$0.hasPrefix(tourFolder + "/") }
       .compactMap { path in
-        if let story = try StoryFile(at: path, in: checkout) { return story }
+        if let story = try ScenarioFile(at: path, in: checkout) { return story }
         skip("Skipping \(path): a scenario needs a \"# \" title and a line such as \"Lesson 1, 3 servers, seed 1.\"")
         return nil
       }
@@ -62,7 +62,7 @@ package struct StoryFile: Encodable {
 
   private var sortKey: (topic: Int, position: Int, name: Substring) {
     let name = path.dropFirst(Self.folder.count + 1).dropLast(".md".count)
-    let position = Lesson.all.first { $0.number == topic }?.storyOrder.firstIndex(of: String(name))
+    let position = Lesson.all.first { $0.number == topic }?.scenarioOrder.firstIndex(of: String(name))
     return (topic, position ?? .max, name)
   }
 

@@ -8,7 +8,7 @@ import Simulator
 ///     > fire S1 election
 ///     S1 is a candidate with votes of {S1} in term 1
 ///     ```
-package struct Story {
+package struct NarratedScenario {
   package var lesson: Int
   package let servers: Int
   package let seed: UInt64

@@ -5,7 +5,7 @@ import Simulator
 import Synchronization
 
 /// The result of running a story's commands.
-package struct StoryRun {
+package struct NarratedRun {
   /// The story, with this run's output in its code blocks.
   package fileprivate(set) var text = ""
   /// The code blocks alone: each command and its events, and the servers' states at the end of each block.
@@ -17,17 +17,17 @@ package struct StoryRun {
   package fileprivate(set) var succeeded = true
 }
 
-extension Story {
+extension NarratedScenario {
   /// Runs the commands on the servers of `lesson`.
   ///
   /// - Throws: `CommandError` if there is no such lesson.
-  package func run() throws -> StoryRun {
+  package func run() throws -> NarratedRun {
     let lessonServers = try LessonServers(lesson: lesson)
     return run(details: lessonServers.details) { lessonServers.playground(servers: servers, seed: seed, trace: $0) }
   }
 
   /// Runs the commands in the playground that `make` returns for a trace.
-  package func run(details: Trace.Details = [], in make: (Trace) -> any AnyPlayground) -> StoryRun {
+  package func run(details: Trace.Details = [], in make: (Trace) -> any AnyPlayground) -> NarratedRun {
     let recording = RecordedLines()
     var trace = Trace(servers: servers)
     trace.recording = Recording(servers: servers) { recording.add($0) }
@@ -37,12 +37,13 @@ extension Story {
     return result
   }
 
-  private func run(in playground: some AnyPlayground, _ details: Trace.Details, _ recording: RecordedLines) -> StoryRun
+  private func run(in playground: some AnyPlayground, _ details: Trace.Details, _ recording: RecordedLines)
+    -> NarratedRun
   {
     var playground = playground
     // The state before each block of commands, for `rewind`.
     var earlier = [playground]
-    var result = StoryRun()
+    var result = NarratedRun()
     var text: [String] = []
     var block: [String]?
     for line in lines {

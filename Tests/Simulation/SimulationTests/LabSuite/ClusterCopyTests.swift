@@ -5,13 +5,13 @@ import Simulator
 import TestTraits
 import Testing
 
-/// `branch` runs part of a scenario on a copy of the cluster.
+/// `runOnCopy` runs part of a scenario on a copy of the cluster.
 @Suite("Branches of a scenario", .deadline)
-struct BranchTests {
+struct ClusterCopyTests {
   @Test("a traced run can branch in a build without coverage counters, and is not changed by the branch")
   func withoutCounters() throws {
     var cluster = CheckedCluster<ElectingServer>(of: 3, seed: 1, trace: Trace(servers: 3))
-    try cluster.branch { try $0.startAll() }
+    try cluster.runOnCopy { try $0.startAll() }
     #expect(cluster.running.isEmpty)
   }
 }

@@ -2,14 +2,15 @@ import Foundation
 import SuiteProtocol
 import Synchronization
 
-/// Wraps the cases of a test loop, as in `for (log, index) in traced(cases)`. If the code under test traps or hangs,
+/// Wraps the cases of a test loop, as in `for (log, index) in tracked(cases)`. If the code under test traps or hangs,
 /// the report shows the current case.
-public func traced<Cases: Sequence>(_ cases: Cases, file: String = #filePath, line: Int = #line) -> TracedCases<Cases> {
-  TracedCases(cases, at: "\(file)\t\(line)")
+public func tracked<Cases: Sequence>(_ cases: Cases, file: String = #filePath, line: Int = #line) -> TrackedCases<Cases>
+{
+  TrackedCases(cases, at: "\(file)\t\(line)")
 }
 
 /// A sequence that writes its current element to a file, which `lab` reads after the process has exited.
-public final class TracedCases<Cases: Sequence>: Sequence, IteratorProtocol {
+public final class TrackedCases<Cases: Sequence>: Sequence, IteratorProtocol {
   private var iterator: Cases.Iterator
   private let location: String
 
