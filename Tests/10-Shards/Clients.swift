@@ -11,7 +11,8 @@ import Vocabulary
 /// C2 is the client under test, and the key "a" is in shard 1. S1 is the directory, S2 is group 1, and S3 is group 2.
 @Suite("Clients")
 struct Clients {
-  /// Gives shard 1 to group 1 and shard 2 to group 2, and has C2 write to shard 1.
+  /// Gives shard 1 to group 1 and shard 2 to group 2, and has C2 write to shard 1. `beginMap` makes a map pending in
+  /// which `owner` has shard 1, and `finishMap` makes it current. `at:` is a group's number.
   private func setUp(_ cluster: inout Cluster) throws {
     try cluster.addClients()
     try cluster.beginMap(1, owner: 1)

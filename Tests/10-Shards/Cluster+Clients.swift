@@ -9,8 +9,8 @@ import Simulator
 import StoreHistory
 import Vocabulary
 
-/// Helpers for tests that use the clients under test. C1 and C4 are *movers*, the clients that execute admin
-/// commands. C2 and C3 send gets and writes. A call is identified by its index in `calls`.
+/// Helpers for tests that use the clients under test. C1 and C4 are movers, and C2 and C3 send gets and writes. A call
+/// is identified by its index in `calls`.
 extension Cluster {
   /// Adds the clients, and waits until every group has a leader.
   mutating func addClients(_ count: Int = 4) throws {
@@ -141,6 +141,7 @@ extension Cluster {
     let maps = try maps()
 
     let versions = calls.compactMap { call -> Int? in
+      // `.resume` only completes a pending map, and creates none.
       guard call.command != ShardCommand.admin(.resume).bytes else { return nil }
       return if case .version(let version)? = call.outcome.flatMap(ShardReply.init) { version } else { nil }
     }

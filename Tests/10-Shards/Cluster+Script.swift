@@ -157,8 +157,8 @@ extension Cluster {
     throw Violation(.progress(.shardReplies), "Expected the directory to issue a caller number, but it did not.")
   }
 
-  /// Repeats a Begin that has succeeded. The reply "conflict" is unsafe, because the client would then make its
-  /// change a second time.
+  /// Repeats a Begin, the request that has made `map` pending. The reply "conflict" is unsafe, because the client would
+  /// then make its change a second time.
   mutating func expectRepeatedBegin(of map: ShardMap, as call: CallID, _ situation: String) throws {
     let reply = try send(.begin(map, call), toGroup: directoryGroup)
     try require(

@@ -8,9 +8,8 @@ import Vocabulary
 
 /// Tests exactly-once execution across groups, with scripted requests.
 ///
-/// The helpers in Cluster+Script.swift act on shard 1, which contains the key "a", and `at:` is a group's number.
-/// `callID(1, 2)`, written 1.2, identifies call 2 of caller 1. Each shard's *duplicate table* records the last write of
-/// a limited number of callers.
+/// The helpers in Cluster+Script.swift act on shard 1, which contains the key "a", and `at:` is a group's number. A
+/// duplicate table records a limited number of callers, and replies "expired" to one that it has forgotten.
 @Suite("Duplicates")
 struct Duplicates {
   private func appendRequest(_ text: String, as call: CallID) -> ShardRequest {

@@ -4,7 +4,7 @@ import ShardProtocol
 import Shards
 import Vocabulary
 
-/// Checks that a client repeats a write or a Begin (the request that makes a new map pending) for many rounds, with one
+/// Checks that a client repeats a write or a Begin (the request that makes a new map pending) very many times, with one
 /// `CallID`. The test acts as all groups, without a network.
 ///
 /// Each attempt may have been executed, but gets only `answer`. The client may give up only if that is `expired`. If it
@@ -13,7 +13,7 @@ func expectEndlessRetries(of command: ShardCommand, answering answer: Response.A
   var client = Submitted<ShardServer>.Client(of: [1], ServiceSettings())
   var effects = client.call(command.bytes)
   var callIDs: Set<CallID> = []
-  var rounds = 0
+  var attempts = 0
   let losesRaces = answer == .done(ShardReply.conflict.bytes)
 
   func mapsReply(version: Int) -> [UInt8] {
@@ -24,22 +24,22 @@ func expectEndlessRetries(of command: ShardCommand, answering answer: Response.A
   func respond(to request: Request) -> Response.Answer {
     guard case .command(let bytes, _) = request.call else { return .opened(1) }
     switch ShardRequest(bytes: bytes) {
-    case .register?: return .done(ShardReply.registered(rounds + 1).bytes)
+    case .register?: return .done(ShardReply.registered(attempts + 1).bytes)
     case .status?: return .done(ShardReply.slots(ShardMap.shards.map { _ in SlotStatus(.absent, version: 0) }).bytes)
     case .begin? where losesRaces:
-      rounds += 1
-      maps = mapsReply(version: rounds + 1)
+      attempts += 1
+      maps = mapsReply(version: attempts + 1)
       return answer
     case .write(_, _, let call)?, .begin(_, let call)?:
       callIDs.insert(call)
-      rounds += 1
-      return rounds == 1 ? .resultNotKept : answer
+      attempts += 1
+      return attempts == 1 ? .resultNotKept : answer
     default: return .done(maps)
     }
   }
 
-  let maxRounds = losesRaces ? 120 : 2000
-  for _ in 1...50_000 where rounds < maxRounds {
+  let maxAttempts = losesRaces ? 120 : 2000
+  for _ in 1...50_000 where attempts < maxAttempts {
     switch effects.isEmpty ? nil : effects.removeFirst() {
     case .send(let request, let server)?:
       effects += client.receive(
@@ -50,7 +50,7 @@ func expectEndlessRetries(of command: ShardCommand, answering answer: Response.A
         outcome == .unknown || callIDs.isEmpty ? .progress(.callsComplete) : .safety(.exactlyOnce),
         """
         Expected the client to retry `\(shardWording.wording.command(command.bytes))` until it knows the outcome, but \
-        after \(rounds) attempts it reported: \(describe(outcome)).
+        after \(attempts) attempts it reported: \(describe(outcome)).
         """,
         advice: losesRaces
           ? "A mover that loses a race plans again, however often that happens."
@@ -60,7 +60,7 @@ func expectEndlessRetries(of command: ShardCommand, answering answer: Response.A
     }
     try require(
       callIDs.count <= 1, .safety(.exactlyOnce),
-      "Expected every attempt at a call to have the same `CallID`, but attempt \(rounds) has a new one.",
+      "Expected every attempt at a call to have the same `CallID`, but attempt \(attempts) has a new one.",
       advice: "An attempt without a result may have been executed. Only its identifier prevents a second execution.")
   }
 }

@@ -25,6 +25,7 @@ struct Evictions {
       for id in 1...2 { try cluster.perform(.join(group(id))) }
       for client in 2...5 { try cluster.writeAllShards("x", by: ClientID(client)) }
       try cluster.perform(command)
+      // Exactly the current map's owners must have its shards, and no write may be lost.
       try cluster.expectSettled()
     }
   }

@@ -6,10 +6,7 @@ import Simulator
 import Testing
 import Vocabulary
 
-/// Interrupts a mover at each of its messages in turn.
-///
-/// A *mover* is a client that executes an admin command: it begins a map, moves the shards, and finishes the map. C1
-/// and C4 are movers.
+/// Interrupts a mover at each of its messages in turn. C1 and C4 are movers.
 @Suite("Interruptions")
 struct Interruptions {
   /// Leaves shards 1 and 2 at group 2, with a key in each, and all others at group 1.
@@ -29,7 +26,8 @@ struct Interruptions {
   }
 
   /// Has C1 remove group 2, once for every message of that command that `matches`, each time on a copy of the cluster.
-  /// Withholds that message, cuts C1 off and runs `continuation`. Then reconnects C1 and checks the final state.
+  /// Withholds that message, cuts C1 off and runs `continuation`. Then reconnects C1, and checks that exactly the
+  /// current map's owners have its shards, with no write lost.
   private func interruptAtEach(
     _ matches: (ClientEnvelope) -> Bool, in cluster: inout Cluster,
     then continuation: (inout Cluster, _ withheld: ClientEnvelope) throws -> Void
@@ -87,6 +85,7 @@ struct Interruptions {
     lab.examine(servers: 3) { cluster in
       try interruptAtEach({ $0.reply != nil }, in: &cluster) { cluster, _ in
         if hasSuccessor {
+          // C4 takes over: `.resume` completes the pending map, if there is one.
           try cluster.perform(.resume, by: 4)
           let pending = try cluster.maps().pending
           try require(pending == nil, .progress(.callsComplete), "C4's resume has ended, but a map is still pending.")

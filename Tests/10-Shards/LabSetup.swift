@@ -36,7 +36,7 @@ func makeLab(
       var settings = settings
       var link = link
       adjust(&settings, seed)
-      // `intercept` polls the network once per millisecond, and must not miss a message.
+      // Tests that intercept a message poll the network once per millisecond, and must not miss it.
       link.latency = .milliseconds(2) ... .milliseconds(5)
       return Cluster(
         shardGroups: Array(repeating: size, count: count / size), wording: shardWording.wording, settings: settings,

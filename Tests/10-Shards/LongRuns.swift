@@ -7,8 +7,6 @@ import Testing
 import Vocabulary
 
 /// Tests clients and competing movers under random faults.
-///
-/// A *mover* is a client that executes an admin command: it begins a map, moves the shards, and finishes the map.
 @Suite("Long runs")
 struct LongRuns {
   /// Varies the settings with the seed. Small limits make snapshots, lost sessions and uncached results common.
@@ -56,7 +54,8 @@ struct LongRuns {
     if cluster.chance(0.08) { cluster.connect(client, to: cluster.servers) }
   }
 
-  /// Makes random calls under random faults for four seconds, heals the faults, and checks the final state.
+  /// Makes random calls under random faults for four seconds, and heals the faults. Then exactly the current map's
+  /// owners must have its shards, and no write may be lost.
   private func runScenario(_ cluster: inout Cluster) throws {
     try cluster.addClients(7)
     try cluster.perform(.join(cluster.shardGroups[0]))

@@ -8,8 +8,8 @@ import Vocabulary
 
 /// Tests which group serves a shard, with scripted requests.
 ///
-/// The helpers in Cluster+Script.swift act on shard 1, which contains the key "a", and `at:` is a group's number. A
-/// *slot* is a group's record of one shard, which is absent, serving or frozen.
+/// The helpers in Cluster+Script.swift act on shard 1, which contains the key "a", and `at:` is a group's number. The
+/// rule `.handoff` requires a shard to keep its exact contents when it moves.
 @Suite("Owners")
 struct Owners {
   @Test("A group serves a shard only once it is installed, and serves no other shard", .graded("lesson 10"))
@@ -82,6 +82,7 @@ struct Owners {
     }
   }
 
+  /// A request is *refused* if it fails validation, and *rejected* if the state machine declines to execute it.
   @Test("An invalid request is refused or rejected, and changes nothing", .graded("lesson 10"))
   func invalid() {
     lab.enforcing(.shardReplies).examine(servers: 2) { cluster in

@@ -8,8 +8,9 @@ import Vocabulary
 
 /// Tests the administrator's commands.
 ///
-/// A *mover* is a client that executes an admin command: it begins a map, moves the shards, and finishes the map. C1
-/// and C4 are movers. In `lab`, S1 is the directory, S2 is group 1, S3 is group 2, and so on.
+/// C1 and C4 are movers. In `lab`, S1 is the directory, S2 is group 1, S3 is group 2, and so on. *Begin* is the request
+/// that makes a map pending, and `.resume` is the command that completes a pending map. `expectSettled` waits for all
+/// calls, and checks that exactly the current map's owners have its shards, with no write lost.
 @Suite("Reconfigurations")
 struct Reconfigurations {
   @Test("The data follows the map as groups join and leave", .graded("lesson 10"))
@@ -209,6 +210,7 @@ struct Reconfigurations {
   func lostBegin(other: AdminCommand) {
     if other == .resume {
       lab.examine(servers: 1) { _ in
+        // A mover keeps retrying whether its Begin never gets a result or always conflicts with another map.
         try expectEndlessRetries(of: .admin(.move(shard: 1, to: 2)), answering: .resultNotKept)
         try expectEndlessRetries(of: .admin(.move(shard: 1, to: 2)), answering: .done(ShardReply.conflict.bytes))
       }

@@ -8,8 +8,8 @@ import Vocabulary
 
 /// Tests that slots and maps are replicated state, with scripted requests.
 ///
-/// A *slot* is a group's record of one shard. The helpers in Cluster+Script.swift act on shard 1, which contains the
-/// key "a", and `at:` is a group's number. `callID(1, 2)`, written 1.2, identifies call 2 of caller 1.
+/// The helpers in Cluster+Script.swift act on shard 1, which contains the key "a", and `at:` is a group's number. The
+/// rule `.handoff` requires a shard to keep its exact contents when it moves or its group restarts.
 @Suite("Restarts")
 struct Restarts {
   /// Restarts all servers from snapshots. The first server of each group is down in between, so it must install its
@@ -43,6 +43,7 @@ struct Restarts {
       try cluster.expectWrongGroup(at: 1, "The group has deleted the shard, restarted, and received an old install")
       try cluster.append("x", as: callID(1, 1), at: 2)
       try cluster.expectValue("xy", at: 2, .exactlyOnce, "The group has restarted, and call 1.1 was repeated")
+      // A repeated freeze of the deleted shard must still let the move continue.
       try cluster.expectMoved(version: 2, at: 1)
     }
   }
@@ -52,6 +53,7 @@ struct Restarts {
     lab.examine(servers: 1) { cluster in
       let firstMap = shardMap(version: 1, owners: "111111111111")
       let secondMap = shardMap(version: 2, owners: "111111222222")
+      // Register issues a caller number, Begin makes a map pending, and Finish makes it current.
       let caller = try cluster.register()
       try cluster.expect(.begin(firstMap, callID(1, 1)), at: directoryGroup, .version(1))
       try cluster.finishMap(1)

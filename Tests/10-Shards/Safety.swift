@@ -8,8 +8,8 @@ import Vocabulary
 
 /// Safety checks that earn no points. Like any safety violation, a failure here limits the lab's grade.
 ///
-/// The helpers in Cluster+Script.swift act on shard 1, which contains the key "a", and `at:` is a group's number.
-/// `callID(1, 2)`, written 1.2, identifies call 2 of caller 1.
+/// The helpers in Cluster+Script.swift act on shard 1, which contains the key "a", and `at:` is a group's number. The
+/// rule `.handoff` requires a shard to keep its exact contents when it moves.
 @Suite("Safety")
 struct Safety {
   @Test("Any write on any value runs once, across snapshots and moves", .graded("lesson 10"))
@@ -73,6 +73,7 @@ struct Safety {
       try cluster.install(version: 1, at: 1)
       _ = try cluster.answers(to: writes.map(\.bytes), at: 1)
 
+      // The directory has a duplicate table too, for Begin, the request that makes a map pending.
       for _ in calls { _ = try cluster.register() }
       for call in calls {
         let nextMap = shardMap(version: acceptedMaps.count + 1, owners: "111111111111")

@@ -29,6 +29,7 @@ struct ServerLists {
 
       try cluster.startAll()
       try cluster.perform(.join(ShardGroup(2, servers: [server])))
+      // Exactly the current map's owners must have its shards, and no write may be lost.
       try cluster.expectSettled()
       try cluster.perform(.leave(group: 2), by: 4)
       try cluster.expectSettled()

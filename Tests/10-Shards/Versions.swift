@@ -6,11 +6,11 @@ import Simulator
 import Testing
 import Vocabulary
 
-/// Tests that versions fence off repeated and delayed requests, with scripted requests.
+/// Tests that versions protect against repeated and delayed requests, with scripted requests.
 ///
 /// The helpers in Cluster+Script.swift act on shard 1, which contains the key "a", and `at:` is a group's number. A
-/// *slot* is a group's record of one shard. A move has three *steps*: freeze, install and delete. `callID(1, 2)`,
-/// written 1.2, identifies call 2 of caller 1.
+/// move has three *steps*: freeze, install and delete. The rule `.handoff` requires a shard to keep its exact contents
+/// when it moves, and `.oneMap` allows only one map per version.
 @Suite("Versions")
 struct Versions {
   @Test("A delayed install does not revive a shard that has moved away", .graded("lesson 10"))
@@ -38,6 +38,7 @@ struct Versions {
       try cluster.transfer(from: 1, to: 2, version: 2)
       try cluster.expectValue("xy", at: 2, .linearizability, "The install was repeated after a write")
       try cluster.delete(version: 2, at: 1)
+      // A repeated freeze of the deleted shard must still let the move continue.
       try cluster.expectMoved(version: 2, at: 1)
     }
   }
@@ -118,8 +119,9 @@ struct Versions {
         }
       }
 
-      // The rows are an earlier, the same and a later version, and the columns are install, freeze and delete. Other
-      // tests cover the steps that are nil here.
+      // The rows are an earlier, the same and a later version, and the columns are install, freeze and delete.
+      // `.rejected` means that no correct client would send the step in this state, and `.moved` that the frozen shard
+      // was since deleted. Other tests cover the steps that are nil here.
       let stale: [ShardReply?] = [.stale, .stale, .stale]
       try cluster.install(version: 2, at: 1)
       useForeignInput("steps of a move that are out of place")
@@ -144,6 +146,7 @@ struct Versions {
         try cluster.expect(.query, at: directoryGroup, maps, .safety(.oneMap), situation)
       }
 
+      // Register issues a caller number, Begin makes a map pending, and Finish makes it current.
       let callers = try (1...4).map { _ in try cluster.register() }
       try require(
         callers[0] != callers[1], .safety(.exactlyOnce), "Two clients were given the same caller number.",

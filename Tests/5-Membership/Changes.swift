@@ -5,7 +5,8 @@ import Simulator
 import Testing
 import Vocabulary
 
-/// Tests membership changes in a cluster without faults (§6).
+/// Tests membership changes in a cluster without faults (§6). The rule `.succession` requires the configurations to be
+/// committed in the order C_old, C_old,new, C_new.
 @Suite("Changes")
 struct Changes {
   @Test("A cluster grows from one server to five and shrinks back to one", .graded("§6"))
@@ -31,6 +32,7 @@ struct Changes {
 
   /// Grows the cluster to five servers and then shrinks it to S4, one server at a time.
   private func addAndRemove(startingWith initial: ServerSet, seeds: Int, _ settings: Settings) {
+    // Another test checks progress with a single voter, so this one tolerates a stall there.
     lab.allowingSingleVoterStall.examine(
       servers: 5, voters: initial, seeds: seeds, settings: settings, covering: .committedConfiguration
     ) { cluster in

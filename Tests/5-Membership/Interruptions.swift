@@ -66,6 +66,7 @@ struct Interruptions {
 
       try cluster.run(for: .seconds(2))
       try cluster.expectWorkingCluster(voters: [3, 4, 5])
+      // The rule `.succession` requires C_old,new and then C_new, each exactly once.
       let changeCount = cluster.committedChanges.count
       try require(
         changeCount == 2, .convention(.succession),

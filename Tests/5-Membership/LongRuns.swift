@@ -9,7 +9,8 @@ import Vocabulary
 struct LongRuns {
   @Test("The cluster survives random changes, commands and snapshots under random faults", .graded("§6"))
   func changes() {
-    // Seeds 32 and 48 expose rare safety bugs, so they run in addition to the 60 regular ones.
+    // Seeds 32 and 48 expose rare safety bugs, so they run in addition to the 60 regular ones. Another test checks
+    // progress with a single voter, so this one tolerates a stall there.
     durableLab.allowingSingleVoterStall.alwaysRunning(seeds: 32, 48).examineMix(servers: 5, seeds: 60) { cluster in
       try cluster.run(for: .seconds(5), mixing: [.propose, .compact, .change])
       try cluster.healAndAwaitStability()

@@ -5,7 +5,7 @@ import Persistence
 @_exported import SafetyScenarios
 import Snapshots
 
-/// Runs tests against this lesson's server.
+/// Runs tests against this lesson's server. `Submitted` stands for the code under test.
 let lab = Lab<Submitted<ReconfigurableServer>>(lesson: 5)
 
 /// Runs tests against this lesson's server wrapped in `Durable`, so that it writes its state to disk.

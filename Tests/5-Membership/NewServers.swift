@@ -50,6 +50,7 @@ struct NewServers {
     // S4 always lags 190 ms behind S1, so both catch-up rounds are too slow.
     examineWithLeader(settings: Settings(membership: MembershipSettings(rounds: 2))) { cluster in
       try cluster.beginChange(.add(4), at: 1)
+      // A design without a catch-up phase skips the rest.
       guard try cluster.reachedCatchUp(at: 1) else { return }
       for round in 1...2 {
         let goal = cluster.status(1)?.last.index ?? .zero

@@ -15,6 +15,7 @@ struct RemovedLeaders {
   func itself(servers: Int) {
     // Joint consensus is the default, and `singleServerChanges` selects the single-server method.
     for settings in [Settings(), singleServerChanges] {
+      // Another test checks progress with a single voter, so this one tolerates a stall there.
       lab.allowingSingleVoterStall.examine(
         servers: servers, seeds: 3, settings: settings, covering: .committedConfiguration
       ) {

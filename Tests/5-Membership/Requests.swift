@@ -66,7 +66,9 @@ struct Requests {
 
   @Test("An invalid request is refused and has no effect", .graded("§6"))
   func nonsense() {
-    // Random changes under random faults, with the conventions for membership changes enforced.
+    // Random changes under random faults, with the conventions for membership changes enforced, including the order of
+    // configurations (`.succession`) and who may start elections (`.candidacy`). Six seeds are too few to cover every
+    // pair of a feature and a situation.
     durableLab.alwaysRunning(seeds: 3).enforcing(.changesComplete, .oneChange, .succession, .candidacy, .removedLeader)
       .examineMix(
         servers: 5, seeds: 6, coversPairs: false
@@ -181,7 +183,7 @@ struct Requests {
         """,
         advice: outcomes.isEmpty
           ? "A leader that is deposed during a change must announce that the outcome is undecided."
-          : "A new term starts without a waiting administrator.")
+          : "A reelected leader must not announce an outcome for a change from its earlier term.")
       try request(.add(4), at: leader, in: &cluster, expecting: .accepted)
     }
   }

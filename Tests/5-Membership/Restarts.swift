@@ -7,7 +7,8 @@ import Simulator
 import Testing
 import Vocabulary
 
-/// Tests which configuration a server uses after a restart or `resetPeers`.
+/// Tests which configuration a server uses after a restart, or after `resetPeers`, with which an administrator forces a
+/// new set of voters on a cluster that has lost its majority.
 @Suite("Restarts")
 struct Restarts {
   private let resetPeersAdvice =
@@ -63,6 +64,7 @@ struct Restarts {
     }
   }
 
+  /// The servers compact after `entry` × 30 ms, so each argument ends the snapshots at a different entry.
   @Test(
     "A snapshot records the configuration as of its last included entry", .graded("§6, §7"),
     arguments: 0...6)

@@ -20,6 +20,7 @@ struct Safety {
   func quorums() {
     scenarios.everyVoteRequest()
     scenarios.everyClusterSize()
+    // An origin is how a server got its state: it created it, received it, or recovered it from disk.
     scenarios.everyOriginOfOldEntries()
     scenarios.everyStageOfChange()
   }
@@ -42,6 +43,7 @@ struct Safety {
   @Test("Any message can arrive late, twice, after a restart or after a reelection", .graded("§5.1"))
   func oldMessages() {
     scenarios.oldMessages(work: { replay, cluster in
+      // `replay` records the messages of these steps, and later delivers them again.
       try replay.sendSnapshot(in: &cluster)
       try replay.removeAndAdd(in: &cluster)
     })

@@ -16,6 +16,7 @@ struct Stickiness {
     lab.enforcing(.stickiness).examine(
       servers: 3, voters: [1, 3], absent: [1, 3], link: .fifo, covering: .ignoredCandidate
     ) { cluster in
+      // `at(3, 9)` is the log position with term 3 and index 9.
       let step = try cluster.inject(cluster.voteRequest(term: 4, last: at(3, 9)), from: 3, to: 2)
       try require(
         step.effects.isEmpty && cluster.term(2) == 0, .convention(.stickiness),
@@ -115,6 +116,7 @@ struct Stickiness {
       [.stickiness, .followerProgress, .requestNumbers] + Property.electionRules + Property.replicationRules,
       settings: compacting
     ) { replay, cluster in
+      // `replay` records the messages of these steps, and later delivers them again.
       try replay.sendSnapshot(in: &cluster)
       try replay.removeAndAdd(in: &cluster)
     }

@@ -13,6 +13,7 @@ struct Votes {
   @Test("Winning an election under C_old,new requires majorities of both C_old and C_new", .graded("§6"))
   func elections() { scenarios.jointElection() }
 
+  /// `side` is 1 to cut the leader off from a majority of C_old, and 2 for C_new.
   @Test(
     "Committing an entry under C_old,new requires majorities of both C_old and C_new", .graded("§6"), arguments: [1, 2])
   func commitment(side: Int) { scenarios.jointCommit(side: side) }

@@ -41,6 +41,7 @@ struct WipedServers {
       try cluster.commit(command("precious"), by: [1, 2])
       try cluster.crash(1)
       try cluster.wipe(2)
+      // S2 starts blank: it has neither a log nor a configuration.
       try cluster.startBlank(2)
       cluster.reconnect()
 
@@ -198,7 +199,7 @@ struct WipedServers {
         \(cluster.status(3)?.last ?? .origin) and its matchIndex is \
         \(cluster.progress(of: 3, at: 1)?.matchIndex ?? .zero).
         """,
-        advice: "Reset a follower's progress when a fresh reply reports a conflict at or below its matchIndex.")
+        advice: "Reset a follower's progress when a recent reply reports a conflict at or below its matchIndex.")
       try cluster.expectWorkingCluster(voters: [1, 2, 3])
     }
   }

@@ -5,6 +5,9 @@ import Testing
 import Vocabulary
 
 /// Tests of the client alone, without servers.
+///
+/// A *leader hint* is the server that a redirect names. In one *round*, the client tries each server at most once. The
+/// rule `.routes` requires clients to find the leader in this way.
 @Suite("Calls")
 struct Calls {
   /// Returns a client that knows the servers S1 to S3.
@@ -526,6 +529,7 @@ struct Calls {
   @Test("The client follows a leader hint immediately and avoids redirect loops", .graded("thesis §6.2"))
   func hints() {
     lab.inspect {
+      // A client with unlimited attempts, whose command never gets a result, must keep retrying.
       var call = try PendingCall(attempts: nil)
       try call.expectEndlessRetries()
     }

@@ -96,6 +96,7 @@ struct ClientStories {
     }
   }
 
+  /// The rule `.routes` requires clients to find the leader, and to follow redirects to it.
   @Test(
     "A new client finds the leader with few requests", .graded("thesis §6.2"),
     arguments: [3, 5, 7])

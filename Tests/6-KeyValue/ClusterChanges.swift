@@ -5,7 +5,8 @@ import Simulator
 import Testing
 import Vocabulary
 
-/// Tests of clients during membership changes.
+/// Tests of clients during membership changes. The rule `.routes` requires clients to find the leader among the latest
+/// members.
 @Suite("Cluster changes")
 struct ClusterChanges {
   @Test("Clients keep working while every server is replaced", .graded("§6, §8"))
@@ -26,6 +27,7 @@ struct ClusterChanges {
       try cluster.run(for: .milliseconds(400))
 
       cluster.setWorkload(nil)
+      // Wait until all calls have ended.
       try cluster.awaitEnd()
       try cluster.expect(.done, of: .put("end", [1]), .routes)
       try cluster.expectKnownMembers()

@@ -6,7 +6,10 @@ import Simulator
 import Testing
 import Vocabulary
 
-/// Tests of leaders that are deposed while requests are pending.
+/// Tests of leaders that are deposed while requests are pending. To *fail* a request is to answer it with a redirect.
+///
+/// The rule `.ownEntry` allows a client only the result of the entry that was appended for its request, and `.routes`
+/// requires that clients can find the leader.
 @Suite("Deposed leaders")
 struct DeposedLeaders {
   @Test(
@@ -134,6 +137,7 @@ struct DeposedLeaders {
       answers += server.receive(.appendEntriesReply(reply), from: 2).responses.map(\.response.answer)
     }
 
+    // Only the reference solution must get this far.
     try lab.conventions.requireIfStrict(
       server.status.commitIndex > 0, .coverage, "Expected the reelected S1 to commit its log, but it did not.")
     try require(

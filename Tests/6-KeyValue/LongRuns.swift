@@ -10,6 +10,7 @@ import Vocabulary
 struct LongRuns {
   @Test("Calls are linearizable under random changes, snapshots and faults", .graded("§8"))
   func faults() {
+    // The listed seeds expose rare safety bugs. `auditing` adds checks of membership changes and of the service.
     durableLab.alwaysRunning(seeds: 4, 5, 11, 21, 24, 28).auditing(.service).examineMix(servers: 5, seeds: 30) {
       cluster in
       cluster.addClients(3, knowing: cluster.servers)
@@ -20,6 +21,7 @@ struct LongRuns {
       try cluster.finishCallsWithoutOneMember { cluster, _ in
         for client in cluster.clients { cluster.call(.append("k0", bytes("\(client) ")), by: client) }
       }
+      // If a random set of survivors is a minority, shut down the others and reset the cluster to the survivors.
       try cluster.recoverFromLostMajority()
 
       for key in ["k0", "k1", "k2"] { cluster.call(.get(key), by: 1) }

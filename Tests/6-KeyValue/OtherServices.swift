@@ -160,7 +160,8 @@ struct OtherServices {
     }
   }
 
-  /// Delivers a request from C7, which the leader appends to its log.
+  /// Delivers a request from C7, which the leader appends to its log. `ScriptedService` serves a register, whose
+  /// commands replace its value and return the previous one, on a fake Raft server that commits when the test says so.
   private func submit(_ request: Request, to leader: inout ScriptedService) {
     let initialCount = leader.persistent.entries.count
     _ = leader.receive(request, from: 7)
@@ -202,6 +203,7 @@ struct OtherServices {
         Expected the answer [0], but got \
         \(results.isEmpty ? "nothing" : results.joined(separator: ", ")).
         """)
+      // The rule `.routes` requires clients to find the leader, so responses list the members.
       try require(
         responses.first?.response.members == [1, 2], .convention(.routes),
         "Expected the response to list the members {S1, S2}, but it lists \(responses.first?.response.members ?? []).")
@@ -220,7 +222,7 @@ struct OtherServices {
 
   /// Checks that the service reflects the wrapped server's postponements, members and static properties.
   private func expectForwarding(by server: inout ScriptedService) throws {
-    // After TimeoutNow, the scripted server postpones every command.
+    // After TimeoutNow, the scripted server postpones every command. `resetPeers` forces a new set of voters.
     _ = server.receive(.timeoutNow(TimeoutNow(term: 3)), from: 2)
     _ = server.resetPeers(to: [1, 3])
     let responses = server.receive(Request(number: 3, .command([6], in: 1)), from: 7).responses
@@ -343,8 +345,8 @@ struct OtherServices {
           """)
       }
 
-      let calls = [Request(number: 1, .open), Request(number: 2, .command([7], in: 6))]
-      let entries = try ScriptedService.log(for: calls, in: 2)
+      let requests = [Request(number: 1, .open), Request(number: 2, .command([7], in: 6))]
+      let entries = try ScriptedService.log(for: requests, in: 2)
       let request = AppendEntries(term: 2, previous: last, entries: entries, commitIndex: 7)
       _ = server.receive(.appendEntries(request), from: 2)
       try require(

@@ -5,7 +5,7 @@ import Simulator
 import Testing
 import Vocabulary
 
-/// Tests of clients in a partitioned or unreliable network.
+/// Tests of clients in a partitioned or unreliable network. The rule `.routes` requires clients to find the leader.
 @Suite("Partitions")
 struct Partitions {
   @Test(

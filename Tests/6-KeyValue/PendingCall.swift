@@ -10,7 +10,7 @@ struct PendingCall {
   enum Event: String, CaseIterable {
     case timeout = "a timeout"
     case redirect = "a redirect"
-    case redirectWithoutHint = "a redirect without a hint"
+    case redirectWithoutHint = "a redirect that names no leader"
     case busy = "\"busy\""
     case expiry = "\"expired\""
     case resultNotKept = "\"result not kept\""

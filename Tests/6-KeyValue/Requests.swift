@@ -101,6 +101,7 @@ struct Requests {
     }
   }
 
+  /// Checks a redirect under the rule `.routes`, which requires that clients can find the leader.
   private func expect(_ answers: [Response.Answer], _ expected: Response.Answer, because reason: String) throws {
     try require(
       answers == [expected], .convention(.routes),

@@ -108,6 +108,7 @@ struct Restarts {
       let oversized = longestCached + bytes("7")
       try cluster.expect(.result(.done), to: .put("a", oversized), number: 4, in: session, of: leader, .sessions)
       try cluster.expect(.result(.value(oversized)), to: .get("a"), number: 5, in: session, of: leader, .sessions)
+      // A retry gets no result. `withholding:` is the true one, which it would be safe to return.
       try cluster.expect(
         .resultNotKept, to: .get("a"), number: 5, in: session, of: leader, withholding: .value(oversized), .sessions)
 

@@ -29,6 +29,7 @@ struct Safety {
   @Test("Every command has the right effect on every value, twice, and after a snapshot", .graded("lesson 6"))
   func commands() {
     lab.inspect {
+      // `smallCases` pairs every kind of command with a few values that its key may have.
       for (stored, command) in tracked(smallCases(key: "") + smallCases(key: "a")) {
         var store = Store()
         var value = stored
@@ -88,7 +89,8 @@ struct Safety {
   @Test("The state machine is up to date after any event, because lab 8 reads it directly", .graded("thesis §6.4"))
   func currentState() {
     let heartbeat = AppendEntries(term: 4, previous: LogPosition(term: 3, index: 2), commitIndex: 2)
-    // The scripted server commits its log during each of these events. `.1` selects the effects.
+    // `ScriptedService` wraps a fake Raft server, which commits its log during each of these events. `handle` runs an
+    // operation on that server, and `.1` selects the effects.
     let events: KeyValuePairs<String, (inout ScriptedService) -> [Effect]> = [
       "`receive`": { $0.commit(through: 2) }, "`compact`": { $0.compact(through: 1, []).1 },
       "the event that deposed it": { $0.receive(.appendEntries(heartbeat), from: 2) },
@@ -169,9 +171,11 @@ struct Safety {
   @Test("A snapshot replaces all of a server's state, whatever that was", .graded("§7, thesis §6.3"))
   func snapshots() {
     scenarios.lab.examine(servers: 1) { _ in
-      let history = try ServiceHistory()
-      for (applied, installed) in history.pairs {
-        try history.expectSameStates(applying: applied, installing: installed)
+      // A leader's log with a snapshot after each request. A follower applies the log up to one snapshot, and then
+      // installs a later one.
+      let leaderRecord = try ServiceHistory()
+      for (applied, installed) in leaderRecord.pairs {
+        try leaderRecord.expectSameStates(applying: applied, installing: installed)
       }
     }
   }

@@ -40,9 +40,9 @@ struct Register: StateMachine {
 /// - A vote reply makes it the leader, and AppendEntries makes it a follower.
 /// - An AppendEntries reply commits the log through the matched index.
 /// - A compaction, a membership change, `resetPeers` or an empty proposal commits the whole log.
-/// - `resetPeers` takes effect immediately.
+/// - `resetPeers`, which forces a new set of voters, takes effect immediately.
 /// - A snapshot commits the whole log and then replaces it.
-/// - After TimeoutNow, it postpones every command.
+/// - After TimeoutNow, the message of a leadership transfer, it postpones every command instead of appending it.
 struct ScriptedServer: Reconfigurable {
   private(set) var persistent = PersistentState()
   private(set) var role = Role.follower(of: nil)

@@ -6,8 +6,7 @@ import Testing
 import Vocabulary
 
 /// Tests of sessions from the client's point of view. Most use a single server, which commits requests immediately.
-///
-/// Sessions expire by *log time*, the latest timestamp that a leader has written into an entry.
+/// `number:` is a client's request number, which a retry repeats.
 @Suite("Sessions")
 struct SessionStories {
   private let lifetime = Duration.seconds(1)
@@ -19,8 +18,9 @@ struct SessionStories {
 
   /// Checks, on a copy of the cluster, that a new session lasts long enough to execute a command.
   private func expectUsableSession(at leader: ServerID, in cluster: CheckedCluster<Submitted<StoreServer>>) throws {
+    // The copy's events stay out of the trace.
     var copy = cluster.tracing(nil)
-    // A limit on the number of events applies only to the original.
+    // `end` stops a replay after a number of events, and applies only to the original.
     copy.end = nil
     let session = try copy.openSession(at: leader, by: 3)
     try copy.run(for: .milliseconds(100))

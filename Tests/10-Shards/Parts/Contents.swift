@@ -6,9 +6,9 @@ import Shards
 import Testing
 import Vocabulary
 
-/// Component tests for a shard's contents: its keys, and its table of each caller's last write.
-///
-/// `callID(1, 2)`, written 1.2, identifies call 2 of caller 1.
+/// Component tests for a shard's contents: its keys and its duplicate table. The rule `.handoff` requires a shard to
+/// keep its exact contents when it moves. `.after(commands)` is the contents of a shard that has executed those
+/// commands.
 @Suite("Contents")
 struct Contents {
   @Test("A call is executed once, and every copy gets its result", .graded("lesson 10"))
@@ -37,14 +37,14 @@ struct Contents {
     "Only an empty shard has no bytes, and contents that behave differently have different bytes", .graded("lesson 10"))
   func encoded() {
     lab.inspect {
-      let shards: [(history: String, contents: ShardContents)] = [
+      let shards: [(writes: String, contents: ShardContents)] = [
         ("no call", ShardContents()),
         ("a delete of the missing key a", .after(.delete("a"))),
         ("a put of a = [1]", .after(.put("a", [1]))),
         ("a put of a = [2]", .after(.put("a", [2]))),
         ("two callers' puts of a = [1]", .after(.put("a", [1]), .put("a", [1]))),
       ]
-      let samples = shards.map { (history: $0.history, contents: $0.contents, bytes: $0.contents.serialized) }
+      let samples = shards.map { (writes: $0.writes, contents: $0.contents, bytes: $0.contents.serialized) }
       try require(
         samples[0].bytes.isEmpty, .convention(.handoff),
         "Expected no bytes for an empty shard, but got \(samples[0].bytes.count).")
@@ -54,8 +54,8 @@ struct Contents {
           try require(
             sample.bytes != other.bytes, .safety(.handoff),
             """
-            One shard has executed \(sample.history), and another \(other.history). Expected different encodings, \
-            because they differ in \(sample.contents.differences(from: other.contents) ?? "their histories"), but both \
+            One shard has executed \(sample.writes), and another \(other.writes). Expected different encodings, \
+            because they differ in \(sample.contents.differences(from: other.contents) ?? "their writes"), but both \
             have the same \(sample.bytes.count) bytes.
             """, advice: "Which request would the two shards answer differently?")
         }

@@ -5,11 +5,10 @@ import Shards
 import Testing
 import Vocabulary
 
-/// Component tests for the directory, which stores the shard maps. Begin makes the next map pending, and Finish makes
-/// it current.
+/// Component tests for the directory. Begin makes the next map pending, and Finish makes it current. The rule `.oneMap`
+/// allows only one map per version.
 ///
-/// A map's `owners` have one digit per shard, the number of its group. `callID(1, 2)`, written 1.2, identifies call 2
-/// of caller 1.
+/// A map's `owners` have one digit per shard, the number of its group.
 @Suite("Directories")
 struct Directories {
   private let firstMap = shardMap(version: 1, owners: "111111111111")

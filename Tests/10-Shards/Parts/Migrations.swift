@@ -46,6 +46,7 @@ struct Migrations {
   func steps() {
     lab.inspect {
       var migration = makeMigration(from: current, to: shardMap(version: 2, owners: "132211112223"), moving: [1, 11])
+      // `.moved` means that the shard was frozen and deleted earlier, so its move is already complete.
       let script: [(ShardReply, ClientStep)] = [
         (.contents([7]), .ask(group(3), .install(shard: 1, version: 2, contents: [7]))),
         (.ok, .ask(group(1), .delete(shard: 1, version: 2))), (.ok, .ask(group(2), .freeze(shard: 11, version: 2))),

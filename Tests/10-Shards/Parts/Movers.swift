@@ -4,11 +4,12 @@ import Shards
 import Testing
 import Vocabulary
 
-/// Component tests for `Mover`, which executes an admin command: it begins a map, moves the shards, and finishes the
-/// map.
+/// Component tests for `Mover`. It makes a map pending with the request Begin, moves the shards, and finishes the map.
+/// The command `.resume` only completes a map that is already pending.
 ///
 /// `step(after:)` takes a reply, or nil for a timeout, and returns the next step. The step `.ask(group, request)` sends
-/// a request to a group. A map's `owners` have one digit per shard, the number of its group.
+/// a request to a group, and `.status` requests its slots. A map's `owners` have one digit per shard, the number of its
+/// group.
 @Suite("Movers")
 struct Movers {
   private let firstMap = shardMap(version: 1, owners: "111111222222")
@@ -38,6 +39,7 @@ struct Movers {
         after: "a resume with nothing to do")
 
       try expect(resumeCommand.step(after: .maps(withPending)), freeze, after: "a resume", .progress(.callsComplete))
+      // `checkStep` is `expect` for a step that only sets up the next check.
       checkStep(
         resumeCommand.step(after: .moved), .askDirectory(.finish(version: 2)), after: "the only shard has moved")
       _ = resumeCommand.step(after: .ok)
@@ -53,8 +55,8 @@ struct Movers {
   func begin() {
     lab.inspect {
       var mover = makeMover(.move(shard: 1, to: 2))
-      let probe = mover.step(after: .maps(DirectoryMaps(current: firstMap)))
-      checkStep(probe, .ask(group(2), .status), after: "maps without a pending one")
+      let statusRequest = mover.step(after: .maps(DirectoryMaps(current: firstMap)))
+      checkStep(statusRequest, .ask(group(2), .status), after: "maps without a pending one")
 
       // No map explains these states of group 2's shards.
       let unexpectedSlots = [
@@ -75,6 +77,7 @@ struct Movers {
       var expiredMover = mover
       try expect(expiredMover.step(after: .expired), .report(.unknown), after: "\"caller expired\"")
 
+      // "Conflict" means that another map has taken the version.
       var losingMover = mover
       let rivalMaps = ShardReply.maps(DirectoryMaps(current: shardMap(version: 2, owners: "211111222222")))
       let retry = losingMover.step(after: .conflict)

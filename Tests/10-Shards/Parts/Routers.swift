@@ -6,7 +6,8 @@ import Shards
 import Testing
 import Vocabulary
 
-/// Component tests for `ShardRouter`, which finds the group that serves a shard.
+/// Component tests for `ShardRouter`, which finds the group that serves a shard. Its `Routes` are the maps that it
+/// knows and, in `lastOwners`, the group that last served each shard. In one *round*, it tries each possible owner.
 ///
 /// `step(after:)` takes a reply, or nil for a timeout, and returns the next step. The step `.ask(group, request)` sends
 /// a request to a group. A map's `owners` have one digit per shard, the number of its group.
@@ -53,6 +54,7 @@ struct Routers {
       try expect(router.step(after: .wrongGroup), .backOff, after: "a second round without a result")
       try expect(router.step(after: nil), .ask(group(1), write), after: "a timeout at the directory")
 
+      // "Expired" means that the duplicate table may have forgotten the caller.
       var expiredRouter = router
       try expect(expiredRouter.step(after: .expired), .report(.unknown), after: "\"caller expired\"")
 

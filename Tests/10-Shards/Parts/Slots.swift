@@ -6,8 +6,11 @@ import Shards
 import Testing
 import Vocabulary
 
-/// Component tests for `ShardSlot`, a group's record of one shard. It is absent, serving or frozen, and has the version
-/// of the map that last changed it.
+/// Component tests for `ShardSlot`, whose version is that of the map that last changed it. The rule `.handoff` requires
+/// a shard to keep its exact contents when it moves.
+///
+/// A slot replies `.stale` to an outdated request, `.rejected` to one that no correct client would send, and `.moved`
+/// to a freeze of a shard that it has since deleted.
 @Suite("Slots")
 struct Slots {
   /// Contents in which `a` has the value "x".

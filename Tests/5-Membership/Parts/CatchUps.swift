@@ -4,13 +4,15 @@ import Membership
 import Testing
 import Vocabulary
 
-/// Component tests for `CatchUp` (thesis §4.2.1).
+/// Component tests for `CatchUp` (thesis §4.2.1). A round's *goal* is the leader's last index when the round starts.
+/// The verdict is "ready" once the new servers may become voters.
 @Suite("Catch-up")
 struct CatchUps {
   private let advice = "Check when a round ends, how its duration is measured, and what counts as progress."
 
-  /// Starts a catch-up for S4 and S5 with a leader whose log ends at index 10. The default settings apply: a heartbeat
-  /// every 50 ms, a minimum election timeout of 150 ms, at most 10 rounds, and a `timeoutHeartbeats` of 20 heartbeats.
+  /// Starts a catch-up for S4 and S5, for a change to {S1, S4, S5}, with a leader whose log ends at index 10. The
+  /// default settings apply: a heartbeat every 50 ms, a minimum election timeout of 150 ms, at most 10 rounds, and
+  /// failure after 20 heartbeats without progress (`timeoutHeartbeats`).
   private func makeCatchUp() -> CatchUp { CatchUp(of: [4, 5], for: [1, 4, 5], upTo: 10, settings: Settings()) }
 
   private func expect(_ found: CatchUp.Verdict, _ expected: CatchUp.Verdict, _ context: String) throws {

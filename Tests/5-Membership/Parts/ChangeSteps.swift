@@ -21,6 +21,7 @@ struct ChangeSteps {
     let log = Log(
       [Entry(term: 1, .noop), Entry(term: 1, .configuration(configuration)), Entry(term: term, .noop)],
       commitIndex: committed)
+    // `checkedHistory` builds the log's `ConfigurationHistory`, with `old` as the initial configuration.
     return checkedHistory(old, log).nextStep(of: leader, in: 2, log)
   }
 

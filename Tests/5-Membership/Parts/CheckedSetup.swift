@@ -6,7 +6,7 @@ import Vocabulary
 // Setup steps that call the student's code. Each checks that it has reached the state that the test's later failure
 // messages describe.
 
-/// Returns the history of `log`. `initial` is the configuration in effect before the log's first entry.
+/// Returns the history of the configurations in `log`. `initial` is the one in effect before the log's first entry.
 func checkedHistory(_ initial: Configuration, _ log: Log) -> ConfigurationHistory {
   let history = ConfigurationHistory(initial, log)
   var latest = (index: Index.zero, configuration: initial)
@@ -23,7 +23,8 @@ func checkedHistory(_ initial: Configuration, _ log: Log) -> ConfigurationHistor
 }
 
 extension Leadership {
-  /// Calls the lesson's `begin`, and checks that it starts a catch-up for `newServers` and sets `isAwaited`.
+  /// Calls the lesson's `begin`, and checks that it starts a catch-up for `newServers` and sets `isAwaited`, which
+  /// records that an administrator is waiting for the outcome.
   mutating func begin(
     _ change: MembershipChange, adding newServers: ServerSet, _ history: ConfigurationHistory, _ log: Log
   ) {

@@ -5,7 +5,7 @@ import Membership
 import Testing
 import Vocabulary
 
-/// Component tests for `ConfigurationHistory` (§6).
+/// Component tests for `ConfigurationHistory`, which tracks the configurations in a server's snapshot and log (§6).
 @Suite("Configuration history")
 struct ConfigurationHistories {
   // C_old, C_old,new and C_new of a change from {S1, S2, S3} to {S3, S4}.
@@ -87,6 +87,7 @@ struct ConfigurationHistories {
           var history = ConfigurationHistory(old, log)
           let metadata = SnapshotMetadata(last: at(1, base), configuration: snapshotConfiguration)
           let compactedLog = Log(Array(log.entries.dropFirst(base.intValue)), after: at(1, base))
+          // `begin` restarts the history from a snapshot's configuration and the log that follows it.
           history.begin(after: metadata, compactedLog)
           let context = "A log that ends at \(log.last) was compacted through index \(base)"
           try expect(history.current, new, context)

@@ -4,9 +4,11 @@ import LogReplication
 import Membership
 import Vocabulary
 
-/// Checks every short sequence of calls to this lesson's components against the expected results in `Tables/`.
+/// Checks every short sequence of calls to this lesson's components against the reference solution's results, which are
+/// recorded in `Tables/`. A `query` only reads the state, and a `step` changes it. `depth` is the length of the longest
+/// sequence, and `unsafe` lists the wrong results that are safety violations.
 enum ExhaustiveChecks {
-  /// A follower's log and configuration history.
+  /// A follower's log, and the history of the configurations in it.
   private struct Follower: Hashable {
     var log = Log()
     var history = ConfigurationHistory(voters([1]), Log())

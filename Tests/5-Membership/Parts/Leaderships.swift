@@ -6,7 +6,7 @@ import Snapshots
 import Testing
 import Vocabulary
 
-/// Component tests for `Leadership` (§6).
+/// Component tests for `Leadership`, a leader's state for replication and membership changes (§6).
 @Suite("Leadership")
 struct Leaderships {
   // C_old and C_old,new of a change from {S1, S2, S3} to {S3, S4}. S7 is a learner throughout.
@@ -16,6 +16,7 @@ struct Leaderships {
   /// Returns S1's state as the leader of term 2.
   private func makeLeadership(_ settings: Settings = Settings()) -> Leadership {
     let log = makeLog(old, committed: 2)
+    // `checkedHistory` builds the log's `ConfigurationHistory`, with `old` as the initial configuration.
     return Leadership(by: 1, in: 2, checkedHistory(old, log), log, settings: settings)
   }
 
@@ -60,6 +61,7 @@ struct Leaderships {
         leadership, history, recipients: [3, 4],
         "{S3, S4} was committed 20 heartbeats ago, and `timeoutHeartbeats` is 20")
 
+      // This restarts `removalPatience`, the number of heartbeats that removed servers still receive.
       leadership.appendedConfiguration()
       try expect(
         leadership, history, recipients: allFollowers,
@@ -148,6 +150,7 @@ struct Leaderships {
       let history = checkedHistory(old, log)
       var leadership = makeLeadership()
 
+      // `isAwaited` records that an administrator is waiting for the outcome.
       leadership.begin(.replace(with: [2, 4, 5]), history, log)
       try require(
         leadership.catchUp?.learners == [4, 5] && leadership.catchUp?.target == [2, 4, 5] && leadership.isAwaited,

@@ -4,8 +4,7 @@ import Simulator
 import Testing
 import Vocabulary
 
-/// Scenarios with learners. Only the lab's guided form, which follows the course's design, has to support them, because
-/// lesson 7 reuses its components.
+/// Scenarios with learners. Only the guided form has to support them, because lesson 7 reuses its components.
 extension NewServers {
   /// Runs the scenarios below. In each, the servers that are not initial voters start as learners.
   func examineLearners() {
@@ -62,9 +61,11 @@ extension NewServers {
     }
   }
 
-  /// Random commands, compactions and membership changes run under random faults.
+  /// Random commands, compactions and membership changes run under random faults. The enforced conventions include the
+  /// order of configurations (`.succession`) and who may start elections (`.candidacy`).
   private func examineLearnersUnderRandomFaults() {
     let harness = durableLab.startingWithLearners.enforcing(.changesComplete, .succession, .candidacy, .learners)
+    // Eight seeds are too few to cover every pair of a feature and a situation.
     harness.examineMix(servers: 5, seeds: 8, coversPairs: false) { cluster in
       try cluster.run(for: .seconds(3), mixing: [.propose, .compact, .change])
       try cluster.healAndAwaitStability()

@@ -5,7 +5,7 @@ import Testing
 import Vocabulary
 
 /// Component tests for `PendingRequests`. A request's *own entry* is the one that the leader appended for it, and not
-/// another leader's entry at the same index. A position such as 2.9 is a term and an index.
+/// another leader's entry at the same index.
 extension DeposedLeaders {
   /// Describes a result of `remove` for a failure message.
   private func describeRemoved(_ client: ClientID?, _ number: UInt64?, _ isOwnEntry: Bool?) -> String {

@@ -3,8 +3,9 @@ import KeyValue
 import LabSuite
 import Vocabulary
 
-/// Checks every short sequence of calls to this lesson's components against the reference solution's results, which
-/// are recorded in `Tables/`. A `query` only reads the state, a `step` changes it, and a `call` also returns a result.
+/// Checks every short sequence of calls to this lesson's components against the reference solution's results, which are
+/// recorded in `Tables/`. A `query` only reads the state, a `step` changes it, and a `call` also returns a result.
+/// `depth` is the length of the longest sequence, and `unsafe` lists the wrong results that are safety violations.
 enum ExhaustiveChecks {
   /// A session table, with what the check needs to know about the calls so far.
   private struct Table: Hashable {
@@ -74,6 +75,7 @@ enum ExhaustiveChecks {
     try check.run(on: "PendingRequests", against: .pendingRequests, for: .ownEntry)
   }
 
+  /// Checks `RouteTable`, which chooses the server for a client's next attempt.
   static func routes() throws {
     var check = ExhaustiveCheck(depth: 4, from: [("The members are {S1, S2}", RouteTable([1, 2]))])
     check.query("members") { $0.members }

@@ -5,8 +5,7 @@ import Simulator
 import Testing
 import Vocabulary
 
-/// A test that gives the service entries in the `LogCommand` format. It applies only to the guided form of the lab,
-/// in which students fill in the course's design.
+/// A test that gives the service entries in the course's `LogCommand` format, and so applies only to the guided form.
 extension OtherServices {
   @Test("A follower applies committed entries and sends no responses", .graded("§8"))
   func follower() {
@@ -20,6 +19,7 @@ extension OtherServices {
 
       let request = AppendEntries(term: 1, previous: .origin, entries: entries, commitIndex: 2)
       let responses = server.receive(.appendEntries(request), from: 2).responses
+      // The replica is the server's state machine together with its sessions.
       let replica = server.replica
       try require(
         replica.applied == 2 && replica.machine.value == [5] && responses.isEmpty,

@@ -5,7 +5,7 @@ import Simulator
 import Testing
 import Vocabulary
 
-/// Component tests for `Replica`.
+/// Component tests for `Replica`, a server's state machine together with its client sessions.
 @Suite("Replicas")
 struct Replicas {
   private static let limits = SessionLimits(lifetime: .seconds(10), count: 2, resultSize: 8)
@@ -275,7 +275,7 @@ struct Replicas {
 
       // Each session caches the result of its own command.
       let retryAnswers = replica.apply((1...2).map { entry(Index($0 + 4), .get("a"), number: 2, in: Index($0)) })
-      for position in 1...2 { try expect(retryAnswers, answers[position + 1], at: position, .exactlyOnce) }
+      for ordinal in 1...2 { try expect(retryAnswers, answers[ordinal + 1], at: ordinal, .exactlyOnce) }
     }
   }
 
@@ -417,8 +417,8 @@ struct Replicas {
       var restored = try replica(restoredFrom: original)
       let expected = original.apply(laterEntries)
       let found = restored.apply(laterEntries)
-      for position in 1...laterEntries.count {
-        try expect(found, expected[position - 1], at: position, .serviceSnapshot)
+      for ordinal in 1...laterEntries.count {
+        try expect(found, expected[ordinal - 1], at: ordinal, .serviceSnapshot)
       }
       try require(
         restored.serialized == original.serialized, .convention(.serviceSnapshot),

@@ -5,7 +5,7 @@ import Testing
 import Vocabulary
 
 /// Component tests for `RouteTable`, which chooses the server for a client's next attempt. In one *round*, it tries
-/// each server at most once.
+/// each server at most once. A *leader hint* is the server that a redirect names.
 @Suite("Routes")
 struct Routes {
   private func expect(_ found: ServerID?, _ expected: ServerID?, _ context: String) throws {

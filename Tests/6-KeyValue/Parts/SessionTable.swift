@@ -5,7 +5,7 @@ import Testing
 import Vocabulary
 
 /// Component tests for `Sessions`. `keep(_:of:in:)` records that the request with a number was executed in a session,
-/// and caches its result. The *log time* is the latest timestamp of any applied entry.
+/// and caches its result.
 @Suite("Session table")
 struct SessionTable {
   private let limits = SessionLimits(lifetime: .seconds(10), count: 3, resultSize: 4)

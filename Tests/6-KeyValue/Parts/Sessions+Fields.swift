@@ -2,7 +2,7 @@ import KeyValue
 import LabSuite
 import Vocabulary
 
-// The session table is private, and `check` is the student's code, so failure messages read the table by reflection.
+// The session table is private, and its lookup is the student's code, so failure messages read it by reflection.
 
 extension Sessions {
   /// The names and values of the table's fields, in the order of the snapshot format.
