@@ -5,6 +5,9 @@ import Testing
 @testable import Course
 @testable import author
 
+/// The commands for the course's authors: `cut` generates the starters from the solutions, `handout` generates a
+/// student repository, `bugs` tests the zoo, and `mutate` runs mutation testing. `--through N` includes the solutions
+/// of lessons 1 to N.
 @Suite("Parsing the authors' commands", .deadline)
 struct AuthorCommandLineTests {
   private static let firstLesson = Lesson.all[0]

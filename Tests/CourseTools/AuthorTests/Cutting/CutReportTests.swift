@@ -4,6 +4,7 @@ import Testing
 @testable import Course
 @testable import author
 
+/// `lab cut` generates the starters in `Labs/` from the solutions in `Sources/`. With `--check`, it only compares them.
 @Suite("The report of lab cut", .deadline)
 struct CutReportTests {
   private let changed = CutReport.Difference(path: "Labs/A.swift", message: "Labs/A.swift: is missing", isWritten: true)
@@ -15,6 +16,7 @@ struct CutReportTests {
     #expect(!CutReport(isCheck: true, differences: [unexpected]).isSuccess)
     #expect(CutReport(isCheck: false, differences: [changed, unexpected]).isSuccess)
     let markerError = Cutter.MarkerDiagnostic(file: "A.swift", line: 3, message: "no end")
+    // `faults` are the invalid hole markers.
     #expect(!CutReport(isCheck: false, faults: [markerError]).isSuccess)
     #expect(CutReport(isCheck: false, faults: [markerError]).text == "A.swift:3: no end")
   }

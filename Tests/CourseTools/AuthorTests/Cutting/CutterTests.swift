@@ -5,6 +5,7 @@ import Testing
 @testable import Course
 @testable import author
 
+/// `Cutter` turns a solution into a starter, by replacing the code between hole markers with a call to `hole`.
 @Suite("Generating labs from solutions", .deadline)
 struct CutterTests {
   private let cutter = Cutter(lesson: 1)
@@ -38,7 +39,7 @@ struct CutterTests {
   func copiesTheRest() {
     let source = "a\n\n// hole 1.1\nx\n// end of hole 1.1\n\tb\n// hole 1.2: return 3\ny\nz\n// end of hole 1.2\nc"
     #expect(Cutter.cut(source) == "a\n\nhole(\"1.1\")\n\tb\nreturn hole(\"1.2\", 3)\nc")
-    #expect(Cutter.cut("no marks\r\n\n") == "no marks\r\n\n")
+    #expect(Cutter.cut("no markers\r\n\n") == "no markers\r\n\n")
     #expect(Cutter.cut("") == "")
   }
 

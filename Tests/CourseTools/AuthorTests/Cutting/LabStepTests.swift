@@ -32,6 +32,8 @@ struct LabStepTests {
     arguments: [([0, 17, 34, 100], 0), ([1, 17, 34, 100], 1), ([0, 16, 34, 100], 1), ([0, 70, 60, 100], 1)])
   func progression(marks: [Int], problemCount: Int) {
     #expect(
+      // `marks` has the starter's mark, and then the mark after each hole is filled. `marksWithTrap` has, for each
+      // hole, the mark if the earlier ones are filled and this one crashes.
       MarkProgression(holes: ["1.1", "1.2", "1.3"], marks: marks, marksWithTrap: [0, 0, 0]).problems.count
         == problemCount)
   }

@@ -7,7 +7,8 @@ import Testing
 @testable import Course
 @testable import author
 
-/// Runs the workflow's script with a function in place of `swift`.
+/// A student repository has a GitHub Actions workflow for GitHub Classroom. This suite runs its script with a shell
+/// function in place of `swift`.
 @Suite("The students' workflow", .deadline, .requires("git"))
 struct ClassroomWorkflowTests {
   @Test(

@@ -8,23 +8,25 @@ import Testing
 @testable import author
 @testable import lab
 
+/// `lab handout` generates a student repository, a `Handout`. It includes the solutions of lessons 1 to `through`, and
+/// withholds the others.
 @Suite(
   "The student repository", .deadline, .requires("git"),
   .disabled(if: Checkout.repository.isRejectedByGit, "git cannot read this checkout"))
 struct HandoutTests {
   private static let course = Checkout.repository
   /// Generating a repository is slow, so the tests share one.
-  private static let handout = Result { try Handout(of: course, selection: LabSelection(through: 2)) }
+  private static let studentRepo = Result { try Handout(of: course, selection: LabSelection(through: 2)) }
 
-  private func sharedHandout() throws -> Handout { try Self.handout.get() }
+  private func sharedStudentRepo() throws -> Handout { try Self.studentRepo.get() }
 
-  private func text(_ path: String, of handout: Handout) throws -> String {
-    try #require(handout.files.first { $0.path == path }, "\(path) is not handed out").text
+  private func text(_ path: String, of studentRepo: Handout) throws -> String {
+    try #require(studentRepo.files.first { $0.path == path }, "\(path) is not handed out").text
   }
 
   @Test("a student repository contains the labs, their tests, and their dependencies")
   func includedFiles() throws {
-    let paths = Set(try sharedHandout().files.map(\.path))
+    let paths = Set(try sharedStudentRepo().files.map(\.path))
     for path in [
       "Package.swift", "README.md", ".gitignore", ".swift-format", "Labs/1-LeaderElection/Election.swift",
       "Labs/6-KeyValue/README.md", "Notes/6-key-value-service.md", "Tests/LabSuite/Lab.swift",
@@ -35,7 +37,7 @@ struct HandoutTests {
     ] {
       #expect(paths.contains(path), "\(path)")
     }
-    #expect(paths.count == (try sharedHandout().files.count), "a file occurs twice")
+    #expect(paths.count == (try sharedStudentRepo().files.count), "a file occurs twice")
   }
 
   @Test("a student repository contains no withheld solution, grader or author tool")
@@ -51,16 +53,16 @@ struct HandoutTests {
       ".github/workflows/ci.yml",
       ".progress.json", "Notes/Answers/",
     ]
-    for file in try sharedHandout().files {
+    for file in try sharedStudentRepo().files {
       #expect(!folders.contains { file.path.hasPrefix($0) }, "\(file.path)")
     }
   }
 
   @Test("a student repository has each lab's questions, and none of their answers", arguments: Lesson.all)
   func questions(lesson: Lesson) throws {
-    #expect(try text(lesson.answers, of: sharedHandout()).contains("## Question 3\n\n> "))
+    #expect(try text(lesson.answers, of: sharedStudentRepo()).contains("## Question 3\n\n> "))
     let title = String(try Self.course.text(of: lesson.answerKey).lines[0])
-    #expect(try sharedHandout().files.filter { $0.text.containsBytes(title) }.map(\.path) == [])
+    #expect(try sharedStudentRepo().files.filter { $0.text.containsBytes(title) }.map(\.path) == [])
   }
 
   @Test("labs are generated from the solutions, regardless of the contents of Labs/")
@@ -68,9 +70,9 @@ struct HandoutTests {
     try withCourse { course in
       try course.write("my work", to: "Labs/1-LeaderElection/Code.swift")
       try course.write("my notes", to: "Labs/1-LeaderElection/Extra.swift")
-      let handout = try Handout(of: course, selection: LabSelection(through: 0))
-      #expect(try text("Labs/1-LeaderElection/Code.swift", of: handout) == "func f() {\n  hole(\"1.1\")\n}\n")
-      #expect(!handout.files.contains { $0.path.hasSuffix("Extra.swift") })
+      let studentRepo = try Handout(of: course, selection: LabSelection(through: 0))
+      #expect(try text("Labs/1-LeaderElection/Code.swift", of: studentRepo) == "func f() {\n  hole(\"1.1\")\n}\n")
+      #expect(!studentRepo.files.contains { $0.path.hasSuffix("Extra.swift") })
     }
   }
 
@@ -99,12 +101,12 @@ struct HandoutTests {
 
   @Test("no file reveals a withheld solution", arguments: TestSize.choose(quick: [0], full: [0, 5]))
   func showsNoSolution(through: Int) throws {
-    let handout = try Handout(of: Self.course, selection: LabSelection(through: through))
-    let sources = try handout.withheld.flatMap { lesson in
+    let studentRepo = try Handout(of: Self.course, selection: LabSelection(through: through))
+    let sources = try studentRepo.withheld.flatMap { lesson in
       try Checkout.repository.sources(in: lesson.sourceFolder).map(\.text)
     }
-    let check = LeakCheck(of: sources, given: handout.labs)
-    let leaks = handout.files.flatMap(check.leaks) + handout.files.flatMap(NearCopyCheck(of: sources).copies)
+    let check = LeakCheck(of: sources, given: studentRepo.labs)
+    let leaks = studentRepo.files.flatMap(check.leaks) + studentRepo.files.flatMap(NearCopyCheck(of: sources).copies)
     #expect(leaks.isEmpty, "\(leaks.map(\.message).joined(separator: "\n"))")
   }
 
@@ -168,13 +170,13 @@ struct HandoutTests {
   func writesNewFolder() throws {
     try withCourse { course in
       let folder = course.root.appending(path: ".build/out").path
-      let report = try course.generateHandout(to: folder)
+      let report = try course.generateStudentRepo(to: folder)
       #expect(report.text.contains("  1  Leader election    assigned in Labs/1-LeaderElection\n"))
       #expect(report.text.contains("the solutions to \(Lesson.all.count) holes, and found no leaks"))
       #expect(report.text.contains("cd \(report.folder)\n"))
-      let handout = Checkout(root: URL(fileURLWithPath: folder))
-      #expect(handout.exists("Labs/1-LeaderElection/Code.swift"))
-      #expect(!handout.exists("Sources/1-LeaderElection"))
+      let studentRepo = Checkout(root: URL(fileURLWithPath: folder))
+      #expect(studentRepo.exists("Labs/1-LeaderElection/Code.swift"))
+      #expect(!studentRepo.exists("Sources/1-LeaderElection"))
     }
   }
 
@@ -184,7 +186,7 @@ struct HandoutTests {
       try course.write("mine", to: ".build/full/file")
       for suffix in ["", "/Notes", "/Package.swift", "/new", "/.build/full"] {
         let error = try #require(throws: CommandError.self) {
-          try course.generateHandout(to: course.root.path + suffix)
+          try course.generateStudentRepo(to: course.root.path + suffix)
         }
         #expect(error.kind == .usage, "\(error.message)")
         #expect(!error.message.contains("\n"))
@@ -199,11 +201,11 @@ struct HandoutTests {
       let solution = try course.text(of: "Sources/1-LeaderElection/Code.swift").lines[2].trimmed
       try course.write("```swift\n\(solution)\n```\n", to: "Notes/1-leader-election.md")
       let folder = course.root.appending(path: ".build/out").path
-      let report = try course.generateHandout(to: folder)
+      let report = try course.generateStudentRepo(to: folder)
       #expect(report.text.hasPrefix("Notes/1-leader-election.md:2: reveals the solution to hole 1.1: \(solution)\n"))
       #expect(report.text.contains("so nothing was written"))
       #expect(!course.exists(".build/out"))
-      let leaks = try course.generateHandout(to: folder, through: 1).leaks
+      let leaks = try course.generateStudentRepo(to: folder, through: 1).leaks
       #expect(leaks.isEmpty, "the solution is handed out, so it may be shown")
     }
   }
@@ -213,10 +215,10 @@ struct HandoutTests {
     try withCourse { course in
       let folder = course.root.appending(path: ".build/out").path
       try course.write("// hole 2.1\nlet a = 1\n", to: "Sources/2-LogReplication/Code.swift")
-      let markerError = try #require(throws: CommandError.self) { try course.generateHandout(to: folder) }
+      let markerError = try #require(throws: CommandError.self) { try course.generateStudentRepo(to: folder) }
       #expect(markerError.message.contains("Sources/2-LogReplication/Code.swift:1: hole 2.1 has no"))
       try FileManager.default.removeItem(at: course.url("Sources/2-LogReplication"))
-      let missingSolutionError = try #require(throws: CommandError.self) { try course.generateHandout(to: folder) }
+      let missingSolutionError = try #require(throws: CommandError.self) { try course.generateStudentRepo(to: folder) }
       #expect(missingSolutionError.kind == .environment)
       #expect(missingSolutionError.message.contains("Sources/2-LogReplication is not in this checkout"))
     }
@@ -224,7 +226,7 @@ struct HandoutTests {
 
   // MARK: The student's first steps
 
-  @Test("a lab's handout has a row for each of its holes", arguments: Lesson.all)
+  @Test("a lab's README has a row for each of its holes", arguments: Lesson.all)
   func countsHoles(lesson: Lesson) throws {
     let holes = try Checkout.repository.sources(in: lesson.sourceFolder).flatMap { HoleMarkers(in: $0.text).holes }
     #expect(try Self.course.holeCount(of: lesson) == holes.count)
@@ -234,7 +236,7 @@ struct HandoutTests {
   func firstAssignedLesson() throws {
     try withCourse { course in
       let folder = course.root.appending(path: ".build/out")
-      _ = try course.generateHandout(to: folder.path, through: 2)
+      _ = try course.generateStudentRepo(to: folder.path, through: 2)
       let map = try CourseMap(of: Checkout(root: folder))
       #expect(map.missingFolders.isEmpty)
       #expect(map.next == "start lesson 3 with `swift run lab start 3`")
@@ -245,9 +247,9 @@ struct HandoutTests {
   func workflow() throws {
     #expect(!ClassroomWorkflow.text.contains("secrets"))
 
-    // The workflow recognizes a placeholder by its first line.
+    // The workflow recognizes the placeholder of a server that is still hidden by its first line.
     let pattern = try #require(ClassroomWorkflow.text.firstMatch(of: /grep -qs '\^(.*?)'/)).1
-    #expect(try text("Labs/4-Snapshots/CompactingServer.swift", of: sharedHandout()).hasPrefix(pattern))
+    #expect(try text("Labs/4-Snapshots/CompactingServer.swift", of: sharedStudentRepo()).hasPrefix(pattern))
 
     let result = TestResult(test: "A/b", title: "", points: 3, section: "")
     let json = try GradeDocument(Grade(lesson: Lesson.all[0], source: .labs, results: [result]), compiler: "").json()
@@ -278,7 +280,7 @@ private func withCourse(_ body: (Checkout) throws -> Void) throws {
 
 extension Checkout {
   /// Generates a student repository and returns the report.
-  fileprivate func generateHandout(to folder: String, through: Int = 0) throws -> HandoutReport {
+  fileprivate func generateStudentRepo(to folder: String, through: Int = 0) throws -> HandoutReport {
     try HandoutCommand(folder: folder, through: through).make(from: self)
   }
 }

@@ -8,6 +8,7 @@ import Testing
 @testable import author
 @testable import lab
 
+/// `lab handout` generates a student repository with the labs in `--labs`, and the solutions up to lesson `--through`.
 /// Sets of lessons are written as for `--labs`, such as "1-3,9". `asOption` produces that notation.
 @Suite("A student repository is a set of labs", .deadline)
 struct LabSelectionTests {
@@ -40,14 +41,14 @@ struct LabSelectionTests {
       ("7", "", "1-5,7", "1-5"), ("7", "--labs 8", "1-8", "1-5"),
     ])
   func updates(labs: String, options: String, lessons: String, solutions: String) throws {
-    try UpdateTests().withHandout(labs: labs) { course, handout in
-      let arguments = [handout.root.path, "--update"] + options.split(separator: " ").map(String.init)
+    try UpdateTests().withStudentRepo(labs: labs) { course, studentRepo in
+      let arguments = [studentRepo.root.path, "--update"] + options.split(separator: " ").map(String.init)
       _ = try HandoutCommand(parsing: arguments[...]).update(from: course)
-      let labLessons = Lesson.all.filter(handout.hasLab)
-      let solvedLessons = Lesson.all.filter { handout.exists($0.sourceFolder) }
+      let labLessons = Lesson.all.filter(studentRepo.hasLab)
+      let solvedLessons = Lesson.all.filter { studentRepo.exists($0.sourceFolder) }
       #expect(labLessons.asOption == lessons && solvedLessons.asOption == solutions)
       let manifestLine = "= (solutions: \(solvedLessons.map(\.number)), labs: \(labLessons.map(\.number)))\n"
-      #expect(try handout.text(of: "Package.swift").contains(manifestLine))
+      #expect(try studentRepo.text(of: "Package.swift").contains(manifestLine))
     }
   }
 
@@ -56,18 +57,19 @@ struct LabSelectionTests {
     .disabled(if: Checkout.repository.isRejectedByGit, "git cannot read this checkout"))
   func withGap() throws {
     try withCheckout(of: []) { scratch in
-      let handout = Checkout(root: scratch.url("handout"))
-      let report = try HandoutCommand(parsing: [handout.root.path, "--labs", "3,9"]).make(from: .repository)
+      let studentRepo = Checkout(root: scratch.url("handout"))
+      let report = try HandoutCommand(parsing: [studentRepo.root.path, "--labs", "3,9"]).make(from: .repository)
+      // A leak quotes a withheld solution, and a spoiler is a lab that reveals answers to earlier lessons.
       #expect(report.leaks.isEmpty && report.spoilers.isEmpty)
       let omitted = try Lesson.list("4-8")
-      #expect(handout.files(below: "").filter { path in omitted.contains { $0.owns(path) } } == [])
-      let map = try CourseMap(of: handout)
+      #expect(studentRepo.files(below: "").filter { path in omitted.contains { $0.owns(path) } } == [])
+      let map = try CourseMap(of: studentRepo)
       #expect(map.entries.filter(map.isAssigned).map(\.lesson).asOption == "3,9")
-      let context = Context(checkout: handout, terminal: CapturedOutput().terminal)
+      let context = Context(checkout: studentRepo, terminal: CapturedOutput().terminal)
       let error = #expect(throws: CommandError.self) { try StartCommand(lesson: omitted[0]).run(in: context) }
       #expect(error?.message == "lesson 4 has not been handed out; this repository has lessons 1 to 3 and 9")
       let nextSteps = NextSteps(
-        lesson: try Lesson.named("3"), checkout: handout, isFullSuite: true, usesCustomSeeds: true
+        lesson: try Lesson.named("3"), checkout: studentRepo, isFullSuite: true, usesCustomSeeds: true
       ).text
       #expect(
         nextSteps.matches(of: /Start lesson .*/).map(\.0) == ["Start lesson 9 (quorum journal): swift run lab start 9"])

@@ -5,6 +5,8 @@ import Testing
 @testable import Course
 @testable import author
 
+/// `LeakCheck` searches the files of a student repository (`Handout.File`) for lines of a solution. A match counts only
+/// if it is long enough, since short lines also occur by chance.
 @Suite("Detecting leaked solutions", .deadline)
 struct LeakCheckTests {
   private let solution = """
@@ -38,7 +40,7 @@ struct LeakCheckTests {
   }
 
   @Test(
-    "consecutive lines that exceed the limit together are found in any markup",
+    "consecutive lines that are long enough together are found in any markup",
     arguments: [
       "let isFree = vote == nil\nvote = candidate",
       "\tlet isFree = vote == nil\n\n\n  vote  = candidate  ",

@@ -6,8 +6,8 @@ import Console
 /// Finds code that repeats a solution with some names changed, which `LeakCheck` misses because it compares lines.
 ///
 /// A near copy is a sequence of tokens that has the solution's punctuation and most of its names. It must include a
-/// comparison, because a solution that only calls an API resembles every other caller. This is a heuristic, so it
-/// checks the course's own files and never makes `lab handout` refuse an instructor's.
+/// comparison, because a solution that only calls an API resembles every other caller. This is a heuristic, so only
+/// tests use it, and it never stops an instructor from generating a student repository (a `Handout`).
 struct NearCopyCheck {
   /// A near copy covers three quarters of a solution's tokens, clamped to `minLength...sufficientLength`.
   private static let minLength = 7
@@ -94,7 +94,7 @@ private struct Token {
 
   func resembles(_ other: Token) -> Bool { kind == .name ? other.kind == .name : text == other.text }
 
-  /// Splits a text into tokens and skips line comments. It scans bytes, because every file of a handout is checked.
+  /// Splits a text into tokens and skips line comments. It scans bytes, for speed.
   static func all(in text: String) -> [Token] {
     let newline = UInt8(ascii: "\n")
     let slash = UInt8(ascii: "/")

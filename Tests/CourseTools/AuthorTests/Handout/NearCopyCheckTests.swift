@@ -5,7 +5,8 @@ import Testing
 
 @Suite("Detecting solutions with changed names", .deadline)
 struct NearCopyCheckTests {
-  private func holes(in text: String) -> [String] {
+  /// The holes whose solution this text copies, if it is a file of a student repository (`Handout.File`).
+  private func copiedHoles(in text: String) -> [String] {
     let solution = """
       // hole 5.2: return first
       // A configuration applies at its own index.
@@ -22,10 +23,10 @@ struct NearCopyCheckTests {
       "return self.all.last {\n  // Inclusive.\n  $0.start <= base.index\n}?.configuration ?? initial",
       "Try `changes.last { $0.index <= limit }?.configuration`.",
     ])
-  func findsCopy(text: String) { #expect(holes(in: text) == ["5.2"]) }
+  func findsCopy(text: String) { #expect(copiedHoles(in: text) == ["5.2"]) }
 
   @Test(
     "a fragment, or the same idiom for another purpose, is not a copy",
     arguments: ["items.filter { $0.index <= index }", "frames.first { $0.end <= index }?.title ?? name", "<=", ""])
-  func ignoresIdioms(text: String) { #expect(holes(in: text).isEmpty) }
+  func ignoresIdioms(text: String) { #expect(copiedHoles(in: text).isEmpty) }
 }

@@ -8,7 +8,7 @@ import Testing
 @testable import author
 @testable import lab
 
-/// What students receive of the instructor's settings and files.
+/// What students receive of the instructor's settings and files when `lab handout --update` updates their repository.
 extension UpdateTests {
   private var lesson: Lesson { Lesson.all[0] }
 
@@ -18,30 +18,33 @@ extension UpdateTests {
     for command in [["init"], ["add", "--all"]] { _ = try git.requiredOutput(of: command) }
   }
 
-  @Test("an update changes the rules only on request, and copies only the public settings")
-  func keepsRules() throws {
-    try withHandout { course, handout in
+  @Test("an update changes the marking rules only on request, and copies only the public settings")
+  func keepsMarkingRules() throws {
+    try withStudentRepo { course, studentRepo in
       try course.write("note", to: lesson.note)
       try course.write(
         #"{ rubric: { safetyCap: 50 }, withholdHints: true, withholdNotes: true, submissions: { a: "secret" } }"#,
         to: CourseSettings.file)
-      #expect(try update(handout, from: course).text.contains("keeps its own marking rules"))
-      #expect(try handout.settings.rubric == nil && handout.exists(lesson.hints) && handout.exists(lesson.note))
+      #expect(try update(studentRepo, from: course).text.contains("keeps its own marking rules"))
+      #expect(
+        try studentRepo.settings.rubric == nil && studentRepo.exists(lesson.hints) && studentRepo.exists(lesson.note))
 
-      let report = try update(handout, from: course, "--settings", course.url(CourseSettings.file).path).text
+      let report = try update(studentRepo, from: course, "--settings", course.url(CourseSettings.file).path).text
       #expect(report.contains("by a new rubric") && report.contains("The hints are withheld"))
-      #expect(try !handout.text(of: CourseSettings.file).contains("secret"))
+      #expect(try !studentRepo.text(of: CourseSettings.file).contains("secret"))
       try course.write("{ rubric: {} }", to: CourseSettings.file)
-      #expect(try update(handout, from: course).changedRules.isEmpty)
-      #expect(try handout.settings.rubric?.safetyCap == 50)
-      #expect(!handout.exists(lesson.hints) && !handout.exists(lesson.note))
-      #expect(throws: CommandError.failed("your instructor has withheld the hints")) { try handout.hints(of: lesson) }
+      #expect(try update(studentRepo, from: course).changedRules.isEmpty)
+      #expect(try studentRepo.settings.rubric?.safetyCap == 50)
+      #expect(!studentRepo.exists(lesson.hints) && !studentRepo.exists(lesson.note))
+      #expect(throws: CommandError.failed("your instructor has withheld the hints")) {
+        try studentRepo.hints(of: lesson)
+      }
     }
   }
 
   @Test("a partial settings file keeps the repository's other settings, and reveals no hidden test")
   func keepsOmittedSettings() throws {
-    try withHandout { course, handout in
+    try withStudentRepo { course, studentRepo in
       try course.write("struct Votes { func late() {} }", to: "\(lesson.testFolder)/Votes.swift")
       try course.write("Votes/late 5", to: "\(lesson.testFolder)/points.txt")
       try course.write("Exam/nine 5", to: "\(lesson.testFolder)/Hidden/points.txt")
@@ -49,39 +52,40 @@ extension UpdateTests {
         "rubric: { safetyCap: 50 }", "withholdHints: true", #"rubric: { testWeights: { "1": { Exam: 0 } } }"#,
       ] {
         try course.write("{ \(json) }", to: "s.json")
-        _ = try update(handout, from: course, "--settings", course.url("s.json").path)
+        _ = try update(studentRepo, from: course, "--settings", course.url("s.json").path)
       }
-      let settings = try handout.settings
+      let settings = try studentRepo.settings
       #expect(settings.withholdHints && settings.rubric?.safetyCap == 50 && settings.rubric?.testWeights == [:])
     }
   }
 
-  @Test("hidden tests are never handed out, and a public table must not list a private test", .requires("git"))
+  @Test(
+    "hidden tests are never handed out, and a public points table must not list an untracked test", .requires("git"))
   func hidesTests() throws {
-    try withHandout { course, handout in
+    try withStudentRepo { course, studentRepo in
       let code = "struct Exam { @Test func nine() {} }"
       try course.write(code, to: "\(lesson.testFolder)/Hidden/Exam.swift")
       try course.write("Exam/nine 5", to: "\(lesson.testFolder)/Hidden/points.txt")
       try addToGit(course)
-      #expect(try update(handout, from: course).added.isEmpty)
+      #expect(try update(studentRepo, from: course).added.isEmpty)
 
       try course.write(code.replacing("Exam", with: "Quiz"), to: "\(lesson.testFolder)/Quiz.swift")
-      #expect(try update(handout, from: course).added.isEmpty)
+      #expect(try update(studentRepo, from: course).added.isEmpty)
       try course.write("Quiz/nine 5", to: "\(lesson.testFolder)/points.txt")
-      let error = #expect(throws: CommandError.self) { try update(handout, from: course) }
+      let error = #expect(throws: CommandError.self) { try update(studentRepo, from: course) }
       #expect(error?.message.contains("would list Quiz/nine") == true)
     }
   }
 
   @Test("a failure of git never publishes untracked files", .requires("git"), arguments: ["index", "HEAD", "config"])
   func gitFailure(damaged: String) throws {
-    try withHandout { course, handout in
+    try withStudentRepo { course, studentRepo in
       try addToGit(course)
       try course.write("private", to: "Notes/exam.md")
-      #expect(try update(handout, from: course).added.isEmpty)
+      #expect(try update(studentRepo, from: course).added.isEmpty)
       try course.write("[damaged", to: ".git/\(damaged)")
-      let error = #expect(throws: CommandError.self) { try update(handout, from: course) }
-      #expect(error?.message.contains("`git ls-files` failed") == true && !handout.exists("Notes/exam.md"))
+      let error = #expect(throws: CommandError.self) { try update(studentRepo, from: course) }
+      #expect(error?.message.contains("`git ls-files` failed") == true && !studentRepo.exists("Notes/exam.md"))
     }
   }
 }

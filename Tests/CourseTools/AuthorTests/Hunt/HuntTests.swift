@@ -6,6 +6,8 @@ import Testing
 @testable import KnownBugs
 @testable import author
 
+/// `lab hunt` plants a known bug in the reference solution, shows a failing test, and asks the user to guess the line.
+/// A `Hunt` is such a bug with its location.
 @Suite("lab hunt", .deadline)
 struct HuntTests {
   private let original = """

@@ -7,6 +7,7 @@ import Testing
 
 @testable import KnownBugs
 
+/// A known bug's edit finds a piece of code and replaces it. Rewording the code's comments must not break the edit.
 @Suite("Known bugs and comments", .deadline)
 struct BugCommentTests {
   private static let source = """

@@ -7,6 +7,7 @@ import Testing
 @testable import KnownBugs
 @testable import author
 
+/// Known bugs whose edits do not conflict are applied together, so that one compilation checks them all.
 @Suite("Compiling bugs in groups", .deadline)
 struct BugGroupTests {
   @Test("conflicting bugs go into different groups, and a group contains the edits of all its bugs")

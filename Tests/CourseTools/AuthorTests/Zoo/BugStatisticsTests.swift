@@ -9,6 +9,8 @@ import Testing
 
 @Suite("The table of known bugs", .deadline)
 struct BugStatisticsTests {
+  /// `rare` counts the bugs that are caught on fewer than half of the seeds. `equivalent` counts the edits that behave
+  /// like correct code, which are not among the `bugs`.
   private let rows = [
     BugStatistics.Row(lesson: 1, bugs: 122, caught: 121, rare: 3, equivalent: 1),
     BugStatistics.Row(lesson: 3, bugs: 69, caught: 69, rare: 0, equivalent: 0),
@@ -41,7 +43,7 @@ struct BugStatisticsTests {
     #expect(statistics.rows == [rows[0], newRow, rows[1]])
   }
 
-  @Test("a document without the markers is rejected")
+  @Test("a document without the comments that delimit the table is rejected")
   func rejectsMissingMarkers() {
     #expect(throws: CommandError.self) { _ = try BugStatistics(in: "# A\n") }
   }

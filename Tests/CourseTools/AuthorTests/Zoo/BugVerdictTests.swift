@@ -5,6 +5,9 @@ import Testing
 @testable import KnownBugs
 @testable import author
 
+/// The verdict says whether a lesson's tests catch a known bug as they should (`isExpected`). It is settled once no
+/// more tests need to run. `isExhaustive` means that all tests ran anyway, and the killing test is the one that catches
+/// the bug most reliably.
 @Suite("The verdict on a bug", .deadline)
 struct BugVerdictTests {
   private let bug = Bug(id: "E01", name: "A", properties: ["Election Safety", "Liveness"], edits: [])
@@ -27,8 +30,8 @@ struct BugVerdictTests {
     #expect(caught.isExpected)
     #expect(caught.text == "caught by A/a: liveness (bounded) (§5.2)")
     #expect(caught.killingTest == "A/a")
-    let wrongRule = BugVerdict(of: bug, from: [failing("Pace")], isExhaustive: false)
-    #expect(wrongRule == .wrongRule(tests: 1, first: "A/a", properties: ["Pace"]))
+    let wrongRule = BugVerdict(of: bug, from: [failing("Other rule")], isExhaustive: false)
+    #expect(wrongRule == .wrongRule(tests: 1, first: "A/a", properties: ["Other rule"]))
     #expect(!wrongRule.isExpected)
   }
 
@@ -54,11 +57,12 @@ struct BugVerdictTests {
   @Test("the test that fails on the largest share of its seeds is chosen")
   func choosesMostReliableTest() throws {
     let results = [
-      failing("Liveness", on: 1, of: 20), failing("Pace", test: "B/a"),
+      failing("Liveness", on: 1, of: 20), failing("Other rule", test: "B/a"),
       failing("Election Safety", test: "C/a", on: 3, of: 7),
     ]
     let verdict = BugVerdict(of: bug, from: results, isExhaustive: true)
     #expect(verdict.text == "caught by 3 tests, most reliably by C/a: Election Safety (§5.2), on 3 of 7 seeds")
+    // A bug is rare if it is caught on fewer than half of the seeds.
     #expect(verdict.isRare)
     #expect(!BugVerdict(of: bug, from: results + [failing("Liveness", on: 1, of: 2)], isExhaustive: true).isRare)
   }
@@ -78,10 +82,10 @@ struct BugVerdictTests {
     #expect(bug.isSettled(by: failing("Liveness")))
     #expect(bug.isSettled(by: failing("Liveness", on: 3, of: 6)))
     #expect(!bug.isSettled(by: failing("Liveness", on: 3, of: 7)))
-    #expect(!bug.isSettled(by: failing("Pace")))
+    #expect(!bug.isSettled(by: failing("Other rule")))
   }
 
-  @Test("a safety bug that only a varying seed exposes is rejected, and the verdict names that seed")
+  @Test("a safety bug that the fixed seeds miss and another seed exposes is rejected, and the verdict names that seed")
   func seedDependentSafetyBug() {
     var bug = bug
     bug.category = .safety
@@ -98,15 +102,15 @@ struct BugVerdictTests {
   func passingTestDoesNotStopSuite() {
     let request = SuiteRunner.RunRequest(shouldStop: { _ in true })
     #expect(!request.isSettled(with: [passing]))
-    #expect(request.isSettled(with: [passing, failing("Pace")]))
-    #expect(!SuiteRunner.RunRequest().isSettled(with: [failing("Pace")]))
+    #expect(request.isSettled(with: [passing, failing("Other rule")]))
+    #expect(!SuiteRunner.RunRequest().isSettled(with: [failing("Other rule")]))
   }
 
-  @Test("an equivalent edit is accepted unless a test fails")
+  @Test("an edit that is equivalent to correct code is accepted unless a test fails")
   func equivalentEdit() throws {
     let bug = Bug(id: "E", name: "", properties: ["P"], equivalence: "because", edits: [])
     #expect(BugVerdict(of: bug, from: [passing], isExhaustive: true) == .equivalent("because"))
     #expect(!BugVerdict(of: bug, from: [failing("P")], isExhaustive: false).isExpected)
-    #expect(bug.isSettled(by: failing("Pace")))
+    #expect(bug.isSettled(by: failing("Other rule")))
   }
 }

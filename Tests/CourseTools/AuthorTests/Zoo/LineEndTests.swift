@@ -10,7 +10,7 @@ import Testing
 struct LineEndTests {
   private let lesson = Lesson.all[0]
 
-  @Test("bug files, survivors and labs are read correctly")
+  @Test("bug files, lists of surviving mutations, and labs are read correctly")
   func reads() throws {
     let texts = [
       "Sources/1-LeaderElection/A.swift": "// hole 1.1: return false\nreturn true\n// end of hole 1.1\n",

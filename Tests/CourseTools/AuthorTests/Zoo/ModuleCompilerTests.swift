@@ -8,6 +8,8 @@ import Testing
 
 @testable import author
 
+/// `ModuleBuild` builds a package by calling the compiler directly. A `ModuleCompiler` compiles edited files on top of
+/// (`above`) that build, in a folder of its own.
 @Suite("Building a package and its edits without a build system", .deadline)
 struct ModuleCompilerTests {
   private static let editedPath = "Sources/A/A.swift"
@@ -139,7 +141,7 @@ struct ModuleCompilerTests {
     }
   }
 
-  @Test("a setting that the driver does not know is refused, not ignored")
+  @Test("a setting that `ModuleBuild` does not know is refused, not ignored")
   func unknownSetting() throws {
     try withPackage { package in
       let manifest = try package.text(of: "Package.swift")
@@ -149,9 +151,10 @@ struct ModuleCompilerTests {
     }
   }
 
-  @Test("Package.swift gives a student's code no settings, which is what the grader assumes")
+  @Test("Package.swift gives a student's code no compiler settings, which is what the grader assumes")
   func studentSettings() throws {
     try withCheckout(of: []) { scratch in
+      // `RAFTLABS_MINE` lists the lessons to build from the student's files.
       let environment = PackageBuild.inheritedEnvironment.merging(["RAFTLABS_MINE": "1"]) { $1 }
       let build = try ModuleBuild(["submission-1"], of: .repository, environment: environment, in: Folder(scratch.root))
       let lab = try build.module("LeaderElection")

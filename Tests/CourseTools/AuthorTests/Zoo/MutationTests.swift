@@ -5,6 +5,8 @@ import Testing
 @testable import Course
 @testable import author
 
+/// For mutation testing, `Mutator` lists small edits to a solution. Each has the lines `before` and `after` it, and the
+/// whole edited `text`.
 @Suite("Mutations", .deadline)
 struct MutationTests {
   /// Returns the mutated code for each mutation of one kind.

@@ -51,7 +51,7 @@ struct SurvivorTests {
     #expect(survivors.reason(for: mutation, in: "B.swift") == nil)
   }
 
-  @Test("the run succeeds only if every survivor is explained and no explanation is stale")
+  @Test("mutation testing succeeds only if every survivor is explained, and no other mutation is")
   func reportSuccess() throws {
     let survivors = try Survivors(parsing: text)
     func report(_ outcomes: [MutantOutcome], isExhaustive: Bool = true) -> MutationReport {

@@ -15,9 +15,10 @@ struct BuildFailureTests {
   /// Builds a student's lab 2 with a compiler that prints this text in Latin-1 and fails. Throws unless the failure is
   /// attributed to the student's code.
   private func build(printing text: String) throws {
-    try withSwift("cat message; exit 1") { build, checkout in
+    try withFakeSwift("cat message; exit 1") { build, checkout in
       try #require(text.data(using: .isoLatin1)).write(to: checkout.url("message"))
       let output = try build.run([], on: .silent)
+      // `requireEvidence` throws unless an error points to lesson 2's code, or to its callers.
       try #require(output).requireEvidence(against: [Lesson.all[1]], in: .repository)
     }
   }
@@ -72,7 +73,7 @@ struct BuildFailureTests {
   }
 
   @Test(
-    "only stale products are discarded, and the build then succeeds",
+    "only stale build products are discarded, and the build then succeeds",
     arguments: [
       (movedCacheError, true), ("error: accessing build database \"build.db\": file is not a database", true),
       ("ld.lld: error: undefined symbol: $s14LogReplication0A0V4lastSivg", true),
@@ -80,7 +81,7 @@ struct BuildFailureTests {
       ("\(file):1:1: error: expected expression", false), ("error: closing 'Log.o': Disk quota exceeded", false),
     ])
   func staleProducts(text: String, isStale: Bool) throws {
-    try withSwift("[ ! -e .build/debug/A.o ] || { cat message; exit 1; }") { build, checkout in
+    try withFakeSwift("[ ! -e .build/debug/A.o ] || { cat message; exit 1; }") { build, checkout in
       let keptFiles = [".build/lab/book/index.html", ".build/.lab-lock"]
       for path in keptFiles + [".build/debug/A.o", "message"] { try checkout.write(text, to: path) }
       // A build returns the compiler's output only if it fails.
@@ -93,7 +94,7 @@ struct BuildFailureTests {
 
   @Test("a copied build folder runs and discards its own products")
   func copiedFolder() throws {
-    try withSwift("mkdir -p .build/debug/A.build; touch .build/debug/A.build/A.o") { build, checkout in
+    try withFakeSwift("mkdir -p .build/debug/A.build; touch .build/debug/A.build/A.o") { build, checkout in
       _ = try build.run([], on: .silent)
       try FileManager.default.copyContents(at: build.folder.root, to: checkout.url("copy"))
       let copy = BuildFolder(checkout.url("copy"))

@@ -6,6 +6,9 @@ import Testing
 
 @testable import Course
 
+/// A build's fingerprint is a copy of the sources from which each module was compiled. `discardAll(but:)` removes what
+/// was compiled from other sources. After a build, `confirm` records its sources, and returns whether they are still
+/// current.
 @Suite("Builds use the current sources", .deadline)
 struct BuildFingerprintTests {
   private static let folder = "Sources/1-LeaderElection"

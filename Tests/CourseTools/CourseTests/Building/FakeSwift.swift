@@ -6,7 +6,7 @@ import Testing
 
 /// Runs the body with a build whose `swift` is this script. The script runs in the checkout, and logs its calls in
 /// `calls`. Like the toolchain manager swiftly, it is a proxy for a toolchain elsewhere, which is in `usr`.
-func withSwift(_ script: String, _ body: (PackageBuild, Checkout) throws -> Void) throws {
+func withFakeSwift(_ script: String, _ body: (PackageBuild, Checkout) throws -> Void) throws {
   try withCheckout(of: ["usr/lib/swift_static/linux/libswiftCore.a"]) { checkout in
     let text = """
       #!/bin/sh

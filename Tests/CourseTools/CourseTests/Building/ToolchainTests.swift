@@ -6,6 +6,8 @@ import Testing
 
 @testable import Course
 
+/// Each fake `swift` is a shell script that logs its calls in `calls`. Like the toolchain manager swiftly, it is a
+/// proxy for a toolchain elsewhere, which is in `usr`.
 @Suite("Other toolchains", .deadline)
 struct ToolchainTests {
   /// For each call of the fake `swift`, except for version queries, whether it requested static linking.
@@ -17,7 +19,8 @@ struct ToolchainTests {
 
   @Test("a static link that fails falls back to a dynamic one, and is not tried again")
   func fallsBack() throws {
-    try withSwift("case \"$*\" in *--static*) echo 'error: link command failed'; exit 1;; esac") { build, checkout in
+    try withFakeSwift("case \"$*\" in *--static*) echo 'error: link command failed'; exit 1;; esac") {
+      build, checkout in
       let printed = CapturedOutput()
       let outputs = try (1...2).map { _ in try build.runLinkingStatically([], on: printed.terminal) }
       #expect(outputs.allSatisfy { $0 == nil })
@@ -28,12 +31,12 @@ struct ToolchainTests {
 
   @Test("a crash of SwiftPM is retried once, and is never reported as a compile error")
   func crashes() throws {
-    try withSwift("[ -e \"$0.crashed\" ] || { : >\"$0.crashed\"; kill -SEGV $$; }") { build, checkout in
+    try withFakeSwift("[ -e \"$0.crashed\" ] || { : >\"$0.crashed\"; kill -SEGV $$; }") { build, checkout in
       let output = try build.run([], on: .silent)
       let calls = try checkout.text(of: "calls")
       #expect(output == nil && calls.lines.count == 2)
     }
-    try withSwift("kill -SEGV $$") { build, _ in
+    try withFakeSwift("kill -SEGV $$") { build, _ in
       let error = #expect(throws: CommandError.self) { try build.run([], on: .silent) }
       #expect(error?.message.contains("crashed twice") == true)
     }
@@ -41,7 +44,7 @@ struct ToolchainTests {
 
   @Test("a compile error is not mistaken for a failed static link")
   func compileError() throws {
-    try withSwift("echo 'Labs/A.swift:1:1: error: expected expression'; exit 1") { build, checkout in
+    try withFakeSwift("echo 'Labs/A.swift:1:1: error: expected expression'; exit 1") { build, checkout in
       let output = try build.runLinkingStatically([], on: .silent)
       #expect(output?.files == ["Labs/A.swift"])
       #expect(try staticLinks(in: checkout) == [true])
@@ -52,7 +55,7 @@ struct ToolchainTests {
     "a toolchain without Swift Testing gets installation advice",
     arguments: ["no such module 'Testing'", "plugin for module 'TestingMacros' not found"])
   func missingTesting(message: String) throws {
-    try withSwift("echo \"Tests/LabSuite/Lab.swift:6:8: error: \(message)\"; exit 1") { build, _ in
+    try withFakeSwift("echo \"Tests/LabSuite/Lab.swift:6:8: error: \(message)\"; exit 1") { build, _ in
       let error = try #require(throws: CommandError.self) { try build.run([], on: .silent) }
       #expect(error.kind == .environment && error.message.contains("install Xcode"))
     }
@@ -60,7 +63,7 @@ struct ToolchainTests {
 
   @Test("the build system is always specified, and an unknown one is rejected")
   func buildSystem() throws {
-    try withSwift("") { build, checkout in
+    try withFakeSwift("") { build, checkout in
       let output = try build.run([], on: .silent)
       #expect(output == nil)
       #expect(try checkout.text(of: "calls").contains("--build-system native"))
@@ -77,20 +80,20 @@ struct ToolchainTests {
   func withoutNativeBuildSystem() throws {
     let cases: [(String, BuildFolder.System)] = [(Self.withoutNative, .swiftbuild), ("", .native), ("exit 1", .native)]
     for (script, expected) in cases {
-      try withSwift(script) { build, _ in
+      try withFakeSwift(script) { build, _ in
         let folder = try BuildFolder(build.folder.root, configuration: .debug, selecting: nil, of: build.toolchain)
         #expect(folder.system == expected)
       }
     }
-    try withSwift(Self.withoutNative) { build, _ in
+    try withFakeSwift(Self.withoutNative) { build, _ in
       let error = #expect(throws: CommandError.self) { try build.run([], on: .silent) }
       #expect(error?.message.contains("no native build system") == true)
     }
   }
 
-  @Test("the toolchain behind a proxy supplies the runtime and the identity")
+  @Test("the toolchain behind a proxy supplies the runtime, and the text that identifies the installed version")
   func proxy() throws {
-    try withSwift("") { build, checkout in
+    try withFakeSwift("") { build, checkout in
       #expect(build.toolchain.hasStaticRuntime)
       let originalIdentity = build.toolchain.identity
       try checkout.write("another version", to: "usr/bin/swift")
@@ -100,7 +103,7 @@ struct ToolchainTests {
 
   @Test("a program behind a proxy for `swift` is preferred to one on the PATH")
   func programs() throws {
-    try withSwift("") { build, checkout in
+    try withFakeSwift("") { build, checkout in
       let bundledProgram = try checkout.makeFolder("usr/bin").appending(path: "install")
       try FileManager.default.copyItem(at: build.toolchain.swift, to: bundledProgram)
       try FileManager.default.copyItem(at: build.toolchain.swift, to: checkout.url("bin/install"))
@@ -108,9 +111,9 @@ struct ToolchainTests {
     }
   }
 
-  @Test("the testing helper is found behind a proxy for `swift`")
+  @Test("SwiftPM's testing helper is found behind a proxy for `swift`")
   func testingHelper() throws {
-    try withSwift("") { build, checkout in
+    try withFakeSwift("") { build, checkout in
       #expect(build.toolchain.findTestingHelper() == nil)
       let helper = try checkout.makeFolder("usr/libexec/swift/pm").appending(path: "swiftpm-testing-helper")
       try FileManager.default.copyItem(at: build.toolchain.swift, to: helper)

@@ -50,6 +50,7 @@ struct UnmatchedBraceTests {
       let log = "/p/Labs/A.swift:2:1: error: \(firstError)\n/p/Labs/A.swift:13:1: error: expected '}' in struct\n"
       var output = CompilerOutput(log, of: "/p")
       output.locateUnmatchedBrace(in: checkout)
+      // `screenful` has as many errors as fit on a screen.
       #expect(output.screenful.hasPrefix(expectedError) && !output.screenful.contains("in struct"))
     }
   }

@@ -19,6 +19,7 @@ struct WarningCacheTests {
         /p/Labs/M/A.swift:3:5: warning: unused [#no-usage]
         /p/Sources/C.swift:1:1: warning: deprecated
         """
+      // `prepare` is called before a build, and `record` after it. Both take the module's sources, by file name.
       try cache.record(CompilerOutput(log, of: "/p"), for: [:])
 
       cache.prepare(for: [:])

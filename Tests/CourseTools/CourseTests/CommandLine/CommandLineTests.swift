@@ -81,7 +81,7 @@ struct CommandLineTests {
     #expect(text.hasPrefix(subject == "help" ? "RaftLabs, a course on" : "swift run lab \(subject) "))
   }
 
-  @Test("a tool receives its arguments unchanged")
+  @Test("a tool, which is a separate program that `lab` launches, receives its arguments unchanged")
   func forwardsToolArguments() throws {
     let invocation = try commands.invocation(of: splitArguments("grade a.zip --output g --seeds 3"))
     guard case .tool(let tool, let arguments) = invocation else {

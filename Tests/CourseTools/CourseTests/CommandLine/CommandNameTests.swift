@@ -5,6 +5,8 @@ import Testing
 
 @testable import Console
 
+/// `raft` and `history` can be launched by `lab` or directly, under their SwiftPM product names. Only `lab` has
+/// `--mine`, which builds them from the student's code.
 @Suite("Programs that also run without lab", .deadline)
 struct CommandNameTests {
   @Test("the help names the command that the user typed", arguments: [CommandName.raft, .history])

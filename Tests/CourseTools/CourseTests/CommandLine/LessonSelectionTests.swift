@@ -10,7 +10,8 @@ import Testing
 struct LessonSelectionTests {
   private let first = Lesson.all[0]
   private let second = Lesson.all[1]
-  private let fullDemoLesson = Lesson.all[5]
+  /// The latest lesson that the demo may select.
+  private let lastDemoLesson = Lesson.all[5]
   private let solutions = Lesson.all.map { "\($0.sourceFolder)/A.swift" }
 
   /// Creates a lab with two holes, of which `openHoles` are unfilled.
@@ -24,6 +25,7 @@ struct LessonSelectionTests {
   func ownLesson() throws {
     try withCheckout(of: solutions) { checkout in
       try writeLab(openHoles: 2, of: first, in: checkout)
+      // `asFarAsWritten` uses the student's code wherever possible.
       #expect(try LessonSelection(asFarAsWritten: first, in: checkout)?.own == [])
       try writeLab(openHoles: 1, of: first, in: checkout)
       let selection = try #require(try LessonSelection(asFarAsWritten: first, in: checkout))
@@ -38,8 +40,8 @@ struct LessonSelectionTests {
       try writeLab(openHoles: 0, of: first, in: checkout)
       try writeLab(openHoles: 1, of: second, in: checkout)
       #expect(
-        try LessonSelection.furthest(upTo: fullDemoLesson, in: checkout)
-          == LessonSelection(lesson: fullDemoLesson, own: [first]))
+        try LessonSelection.furthest(upTo: lastDemoLesson, in: checkout)
+          == LessonSelection(lesson: lastDemoLesson, own: [first]))
     }
   }
 
@@ -47,11 +49,11 @@ struct LessonSelectionTests {
   func studentRepository() throws {
     try withCheckout(of: []) { checkout in
       for lesson in [first, second] { try writeLab(openHoles: 2, of: lesson, in: checkout) }
-      #expect(try LessonSelection.furthest(upTo: fullDemoLesson, in: checkout) == nil)
+      #expect(try LessonSelection.furthest(upTo: lastDemoLesson, in: checkout) == nil)
       try writeLab(openHoles: 0, of: first, in: checkout)
       try writeLab(openHoles: 1, of: second, in: checkout)
       #expect(
-        try LessonSelection.furthest(upTo: fullDemoLesson, in: checkout) == LessonSelection(lesson: first, own: [first])
+        try LessonSelection.furthest(upTo: lastDemoLesson, in: checkout) == LessonSelection(lesson: first, own: [first])
       )
     }
   }

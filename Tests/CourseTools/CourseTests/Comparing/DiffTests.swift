@@ -112,6 +112,7 @@ struct DiffTests {
   func selectsHoleOrFile() throws {
     try withLesson(studentCode: studentFile(one: "    return 1", two: "")) { checkout in
       func count(_ selector: String) throws -> Int {
+        // A comparison's `passages` are its hunks.
         try SolutionComparison(of: Lesson.all[0], in: checkout, only: selector).passages.count
       }
       #expect(try count("1.2") == 1)

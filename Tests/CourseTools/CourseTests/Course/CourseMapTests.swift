@@ -7,6 +7,8 @@ import Testing
 @testable import Course
 @testable import lab
 
+/// `lab map` prints the course map: a table of the lessons with the student's filled holes, passed tests and points,
+/// followed by the next step.
 @Suite("The course map", .deadline)
 struct CourseMapTests {
   private let solution = "// hole 1.1\nx\n// end of hole 1.1\n// hole 1.2\ny\n// end of hole 1.2\n"
@@ -110,9 +112,11 @@ struct CourseMapTests {
       let lines = try lines(of: checkout)
       #expect(lines.contains("  1  Leader election          1 of 2      1 of 2      3 of 5  in progress"))
       #expect(lines.contains("     total                    1 of 2      1 of 2      3 of 5"))
+      // The document is the JSON form of the map.
       let document = try CourseMap(of: checkout).document
       #expect(document.lessons[0].openHoles == ["1.2"])
       #expect(document.totals == CourseMap.Totals(of: [try LessonStatus(of: Lesson.all[0], in: checkout)]))
+      // `of` is the number of available points.
       #expect(document.totals.of == 5)
     }
   }

@@ -63,10 +63,10 @@ struct DeclarationTests {
     #expect(names(in: String(repeating: "struct A { ", count: 20_000)).count == 33)
   }
 
+  /// `lab search` explores many schedules. Its presets are the test functions of the lesson's suite in `Tests/Search`.
   @Test(
     "lab search lists exactly the tests of the lesson's suite",
     arguments: [
-      // The presets of `lab search` are the test functions of a lesson's search suite.
       ("@Test func bare() {}", ["bare"]),
       ("@Testing.Test\n@MainActor private func qualified() throws {}", ["qualified"]),
       ("@Test(\"func a()\", .enabled { true }, arguments: [1]) func sized(n: Int) {}", ["sized"]),

@@ -9,6 +9,7 @@ struct LessonStatusTests {
   private let hole = OpenHole(number: "1.1", file: "A.swift", line: 31)
 
   /// The status of lesson 1 with these open holes, and with one test of 2 points for each element of `passed`.
+  /// `hasChanged` means that the files were edited after the tests, and `isBroken` that they do not compile.
   private func makeStatus(
     open: [OpenHole] = [], passed: [Bool] = [], suite: SuiteSize = SuiteSize(), hasStarted: Bool = true,
     hasChanged: Bool = false, isBroken: Bool = false

@@ -7,11 +7,12 @@ import Testing
 
 @Suite("The registry of lessons", .deadline)
 struct LessonTests {
-  @Test("a lesson requires only earlier lessons, and a required lesson no optional one", arguments: Lesson.all)
+  @Test("a lesson requires only earlier lessons, and a mandatory lesson no optional one", arguments: Lesson.all)
   func requirements(lesson: Lesson) {
     let earlier = Lesson.all.prefix { $0 != lesson }
     #expect(Set(lesson.requires).isSubset(of: earlier.map(\.number)))
     #expect(lesson.isOptional || !lesson.prerequisites.contains(where: \.isOptional))
+    // A lesson supports `lab search` exactly if it has a file of tests for that command.
     #expect(Checkout.repository.exists(lesson.searchPresets) == lesson.tools.contains(.search))
   }
 
@@ -22,7 +23,7 @@ struct LessonTests {
     #expect(try Lesson.named(lesson).stack.phrase == expected)
   }
 
-  @Test("a finished lesson leads to the next required one, and to the optional ones that it unlocks")
+  @Test("a finished lesson leads to the next mandatory one, and to the optional ones that it unlocks")
   func nextSteps() throws {
     func suggestedLessons(_ number: String) throws -> [Int] {
       let steps = NextSteps(

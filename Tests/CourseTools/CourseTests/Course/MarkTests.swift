@@ -6,8 +6,8 @@ import Testing
 @testable import Course
 @testable import lab
 
-/// A mark is a lab's grade out of 100, and the rubric holds its parameters. By default, a safety violation caps the
-/// mark at 60, and broken conventions cost at most 15. See `Notes/reference/marks.md`.
+/// By default, a safety violation caps the mark at 60 of 100, and broken conventions cost at most 15. See
+/// `Notes/reference/marks.md`.
 @Suite("The mark and its rubric", .deadline)
 struct MarkTests {
   /// A test that is worth these points. It passed unless it has a violation.
@@ -49,6 +49,8 @@ struct MarkTests {
     #expect(markWithHiddenTest.value == 60 && markWithHiddenTest.withoutHiddenTests.value == 100)
   }
 
+  /// An inconclusive test cannot tell whether the code is safe. The trait `.robustness` means that its input never
+  /// occurs in a working cluster, and an instructor withdraws a test by giving it the weight 0.
   @Test("an inconclusive test caps the mark too, unless its input is invalid or it is withdrawn")
   func inconclusive() throws {
     func inconclusiveResult(_ reason: Failure.Inconclusive, _ traits: PointsTable.Trait...) -> Mark.Test {
@@ -76,12 +78,15 @@ struct MarkTests {
     #expect(try mark(result(100), safetyResult(.safety)).value == 60)
     #expect(try mark(result(100), safetyResult(.progress)).value == 100)
     #expect(try mark(result(100, .convention), safetyResult(nil)).value == 0)
+    // A `.direct` test calls the student's code without a cluster, so that code could forge its result.
     #expect(try mark(result(100), safetyResult(.safety, .direct), by: "onlyUnforgeable: true").value == 100)
     #expect(try mark(result(100), result(0, .safety)).value == 100)
     let rubric = try #require(try settings(#"{ rubric: { testWeights: { "4": { Safety: 0 } } } }"#).rubric)
     #expect(Mark(of: [result(100), safetyResult(.safety)], inLab: 4, by: rubric).value == 100)
   }
 
+  /// Such tests have the trait `.baseline`. One group has the tests that call the student's code directly, and the
+  /// other those that run whole servers.
   @Test("tests that the starter code passes earn only in proportion to the rest of their group")
   func baseline() throws {
     #expect(try mark(result(40, nil, .baseline), result(60, .progress)).value == 0)
@@ -122,13 +127,14 @@ struct MarkTests {
   }
 
   @Test(
-    "the report and the receipt show one mark, which ignores harmless placeholders, and explain the cap",
+    "`lab test` and `lab submit` show the same mark, ignore harmless open holes, and explain the cap",
     arguments: [
       (nil, "A safety violation (A/b) caps the mark at 60."), (.crash, "A crash or a hang (A/b) caps the mark at 60."),
       (.hole, "Its cause may be unfilled"),
     ] as [(Failure.Inconclusive?, String)])
-  func reportAndReceiptAgree(reason: Failure.Inconclusive?, notice: String) throws {
+  func reportsAgree(reason: Failure.Inconclusive?, notice: String) throws {
     let lesson = Lesson.all[0]
+    // `unjudged` is the rule of a test that reached an open hole, but broke no invariant.
     let harmlessFailure = Failure(property: Failure.unjudged, section: "", holes: ["1.1"], headline: "", report: "")
     var failure = Failure(
       property: "Votes", section: "", category: reason == nil ? .safety : .progress,

@@ -7,7 +7,7 @@ import Testing
 
 @Suite("Next steps after the tests pass", .deadline)
 struct NextStepsTests {
-  /// The suggestions that follow a passing test run, in a checkout that has only these files.
+  /// The suggestions that `lab test` prints after its tests pass, in a checkout that has only these files.
   private func steps(
     lesson: Int = 1, files: [String] = [], source: CodeSource = .labs, isFullSuite: Bool = true,
     usesCustomSeeds: Bool = false,
@@ -22,7 +22,7 @@ struct NextStepsTests {
     }
   }
 
-  @Test("a finished lesson suggests more seeds, the note, the solution and the next lesson")
+  @Test("a finished lesson suggests more seeds, the lecture note, the solution and the next lesson")
   func afterLesson() throws {
     let files = ["Notes/1-leader-election.md", "Sources/1-LeaderElection/A.swift", "Labs/2-LogReplication/README.md"]
     #expect(
@@ -82,8 +82,8 @@ struct NextStepsTests {
     }
   }
 
-  @Test("a partial run suggests the known remaining work, or the full suite")
-  func afterPartialRun() throws {
+  @Test("after only some tests ran, the known remaining work or the full suite is suggested")
+  func afterSomeTests() throws {
     let remainingWork = "fix Votes/late: `swift run lab test 1 --only Votes/late`"
     #expect(try steps(isFullSuite: false, unfinished: remainingWork) == "Next: \(remainingWork)")
     #expect(try steps(isFullSuite: false) == "Next: run the full test suite with `swift run lab test 1`")

@@ -47,6 +47,7 @@ struct PartialSettingsTests {
     #expect(try weights("Exam: 0") == [1: ["A": 2, "A/a": 3, "Exam": 0], 2: ["Logs": 2]])
     #expect(try weights("A: 0")?[1] == ["A": 0])
     #expect(try weights("") == [2: ["Logs": 2]])
+    // A rubric that has every key is complete, so it replaces the course's weights.
     let otherKeys = "safetyCap: 1, maxConventionCost: 1, componentWeight: 1, onlyUnforgeable: false"
     #expect(try weights("B: 2", with: otherKeys) == [1: ["B": 2]])
     #expect(try settingsAfterApplying("rubric: null").rubric == nil)

@@ -7,6 +7,8 @@ import Testing
 @testable import Course
 @testable import lab
 
+/// The progress file records a student's latest test results, the hints shown, and which labs are broken, meaning that
+/// they do not compile.
 @Suite("Progress", .deadline)
 struct ProgressTests {
   private let lesson = Lesson.all[0]
@@ -18,8 +20,8 @@ struct ProgressTests {
     }
   }
 
-  @Test("a partial run keeps the results of the other tests")
-  func partialRun() {
+  @Test("running only some tests keeps the results of the others")
+  func partialSuite() {
     let firstTest = TestResult(test: "A/a", title: "", points: 1, section: "")
     var secondTest = TestResult(test: "A/b", title: "", points: 1, section: "", lastRun: Run(servers: 3, seed: 1))
     var progress = Progress()
@@ -66,7 +68,7 @@ struct ProgressTests {
     #expect(progress.hintsShown(in: lesson) == ["1.1": 3, "1.10": 1])
   }
 
-  @Test("files are marked as not compiling until they change or compile")
+  @Test("files are recorded as not compiling until they change or compile")
   func compileFailure() {
     var progress = Progress()
     progress.recordBroken(lesson, files: 1)

@@ -40,6 +40,7 @@ struct SuitePointsTests {
       try checkout.write("P/p 5\n", to: "\(lesson.testFolder)/Parts/points.txt")
       let guided = try checkout.pointsTable(of: lesson)
       #expect(guided.points == ["P/p": 5, "B/b": 1, "A/a": 1, "A/c": 1, "A/extra": 0])
+      // `names` lists the graded tests. A test without points is not among them, but can still be selected.
       #expect(!guided.names.contains("A/extra") && guided.selected(by: "A/extra") == ["A/extra"])
       let open = try checkout.pointsTable(of: lesson, in: .open)
       #expect(open.names == ["B/b", "A/a", "A/c"])

@@ -87,7 +87,7 @@ struct VersionTests {
     #expect(brokenBuild.text.contains("written for version 1 of the course"))
   }
 
-  @Test("a recording in format 1 is shown in full, and a newer format is rejected")
+  @Test("a recorded run in format 1 is shown in full, and a newer format is rejected")
   func recordingFormats() throws {
     try withCheckout(of: []) { folder in
       let run = try fixtures.text(of: "run-1.jsonl")

@@ -5,6 +5,8 @@ import Testing
 
 @testable import Course
 
+/// Each handout ends with questions. The template is the initial `answers.md`, which quotes them for the student to
+/// answer.
 @Suite("Written questions", .deadline)
 struct WrittenQuestionsTests {
   private let lesson = Lesson.all[0]

@@ -38,6 +38,7 @@ struct HintTests {
     #expect(hintFile.holes.map(\.hole) == ["1.1", "1.2"])
     let hints = try #require(hintFile.hints(for: "1.1"))
     #expect(hints.topic == "What a majority is")
+    // A hole's `steps` are its three hints, in order.
     #expect(hints.steps[0] == "A question, one to three sentences,\nthat goes on.")
     #expect(hints.steps[2] == "Nearly the answer:\n\n    let x = 1\n\n    let y = 2\n\nAnd so on.")
   }
@@ -73,7 +74,7 @@ struct HintTests {
     #expect((0...4).map { HintCommand.RevealMode.all.shown(after: $0) } == [3, 3, 3, 3, 3])
   }
 
-  @Test("the last hint refers to the note, and to the solution if it is available")
+  @Test("the last hint refers to the lecture note, and to the solution if it is available")
   func endsWithNote() throws {
     let hints = try #require(HintFile(Self.hintFile).hints(for: "1.2"))
     let openHole = OpenHole(number: "1.2", file: "A.swift", line: 3)

@@ -29,6 +29,7 @@ struct ActivityClockTests {
   @Test("waiting for a CPU and being stopped do not count, and a paused machine adds at most half a second")
   func uncountedTime() {
     let busy = clock(gap: 100, used: 5, .runnable)
+    // A stalled process is stopped by a signal or a debugger, or waits for the disk.
     let stopped = clock(gap: 100, used: 0, .stalled)
     #expect(busy.elapsed == .milliseconds(50) && busy.stalled == .zero)
     #expect(stopped.elapsed == .zero && stopped.stalled == .seconds(1))

@@ -22,6 +22,7 @@ struct ThreadClockTests {
     let id = ThreadStatus.currentID
     let start = ThreadStatus(of: id)
     #expect(!start.isSleeping)
+    // The test fails after this many iterations, instead of hanging.
     var limit = LoopLimit(1_000_000)
     while ThreadStatus(of: id).processorTime == start.processorTime { try limit.check() }
   }

@@ -107,15 +107,17 @@ struct FormTests {
     let availability = Lesson.all[6]
     let reads = Lesson.all[7]
     try withCheckout(of: Lesson.all.map { "\($0.labFolder)/A.swift" } + ["\(service.openFolder)/B.swift"]) { checkout in
+      // This returns an open-form lesson whose components the guided lesson needs, and that has no reference solution.
       #expect(checkout.lessonLackingComponents(for: availability, .labs) == nil)
       #expect(checkout.lessonLackingComponents(for: reads, .labs) == service)
     }
   }
 
-  @Test("the behavior tests of a lesson are worth 100 points", arguments: Lesson.all)
+  @Test("the tests of a lesson's open form are worth 100 points", arguments: Lesson.all)
   func totalIsHundred(lesson: Lesson) throws {
     let tests = try Checkout.repository.pointsTable(of: lesson, in: .open)
     #expect(tests.names.reduce(0) { $0 + (tests.points[$1] ?? 0) } == 100)
+    // The tests of the suite `Safety` have no points, and can only trigger the cap.
     #expect(tests.names.allSatisfy { (tests.points[$0] == 0) == PointsTable.isSafetyTest($0) })
     #expect(try tests.names.count < Checkout.repository.pointsTable(of: lesson).names.count)
   }

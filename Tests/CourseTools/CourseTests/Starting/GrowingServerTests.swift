@@ -59,6 +59,7 @@ struct GrowingServerTests {
         let text = files.values.joined()
         #expect(files.count == 3 && outline.lists(starter.protocolName) && !text.contains("ElectingServer"))
         #expect(outline.members("name").count == 1)
+        // A requirement is a member that the starter declares, with its comment.
         for item in starter.requirements.dropFirst() {
           #expect(outline.members(item.member.signature).count == 1 && text.contains(item.comment))
         }
@@ -108,7 +109,7 @@ struct GrowingServerTests {
     }
   }
 
-  @Test("a wrapper's lab, and a server whose new name is taken, get the empty starter", arguments: [2, 3])
+  @Test("lab 3, and a server whose new name is taken, get the empty starter", arguments: [2, 3])
   func emptyStarter(number: Int) throws {
     try withServer(helper: "struct ReplicatingServer {}") { checkout in
       try start(number, in: checkout)
@@ -151,7 +152,7 @@ struct GrowingServerTests {
     }
   }
 
-  @Test("--latest is refused for a wrapper's lab and for a later lab", arguments: [3, 7])
+  @Test("--latest is refused for lab 3 and for a later lab", arguments: [3, 7])
   func rejectsLatestOption(number: Int) throws {
     try withServer(in: 5) { checkout in
       let error = try #require(throws: CommandError.self) {

@@ -55,6 +55,7 @@ struct StartTests {
       for (text, state) in [
         (placeholder, LessonFiles.State.untouched), ("the server", .untouched), ("my work", .yours),
       ] {
+        // The state `.yours` means that a file has the student's work.
         try checkout.write(text, to: server)
         #expect(try states(in: checkout)[server] == state, "\(text)")
       }

@@ -6,7 +6,7 @@ import Testing
 
 @testable import Course
 
-/// A starter is the empty server of a lab's open form. Its comments list requirements, each tagged with its tests and
+/// The starter of a lab's open form is an empty server. Its comments list requirements, each tagged with its tests and
 /// their points, as in `[Votes/late: 2 points]`. Set `RAFTLABS_TELL=1` to regenerate those points.
 @Suite("The starters' lists of requirements", .deadline)
 struct StarterTests {

@@ -5,6 +5,8 @@ import Foundation
 import TestTraits
 import Testing
 
+/// The trait `.deadline` registers each test with `HangDetector`, which ends the test process if no test finishes in
+/// time.
 @Suite("Deadlines of tests", .deadline)
 struct DeadlineTests {
   @Test("every suite outside the labs, which have their own watchdog, has a deadline")
@@ -23,7 +25,7 @@ struct DeadlineTests {
     }
   }
 
-  @Test("a test that is blocked on a child process ends the run, and is named", .exitTest)
+  @Test("a test that is blocked on a child process ends the test process, and is named", .exitTest)
   func hang() async throws {
     // The detector exits with 124, as `timeout` does.
     let result = try await #require(processExitsWith: .exitCode(124), observing: [\.standardErrorContent]) {

@@ -56,7 +56,7 @@ struct DocumentationTests {
     #expect(links.map(\.anchor) == ["y", nil, "f", nil])
   }
 
-  @Test("each lesson's note has figures, which have alternative text and appear only where they are handed out")
+  @Test("each lesson's lecture note has figures, which have alternative text and appear only where they are handed out")
   func figures() throws {
     var figuresByDocument: [String: Set<String>] = [:]
     for path in Self.documents {
@@ -92,7 +92,7 @@ struct DocumentationTests {
     }
   }
 
-  @Test("the index links to every guide, reference page and lesson note")
+  @Test("Notes/README.md links to every guide, reference page and lecture note")
   func index() throws {
     let linked = MarkdownLink.all(in: try checkout.text(of: "Notes/README.md"), at: "Notes/README.md").map(\.path)
     let notes = Self.documents.filter { $0.hasPrefix("Notes/") && $0 != "Notes/README.md" }

@@ -6,6 +6,7 @@ import Testing
 
 @testable import Course
 
+/// `Layout` is the table that maps each module to its folder.
 @Suite("Layout", .deadline)
 struct LayoutTests {
   private struct Manifest: Decodable {
@@ -36,7 +37,7 @@ struct LayoutTests {
   func matchesManifest() throws {
     let json = try swiftPackage("dump-package", in: checkout).output
     let targets = try JSONDecoder().decode(Manifest.self, from: Data(json.utf8)).targets
-    // A student may have set `mine` in the manifest, which moves a lesson to `Labs/`.
+    // A student may have set `mine` in the manifest, which builds those lessons from `Labs/`.
     let paths = targets.reduce(into: [String: String]()) { paths, target in
       paths[target.name] = Lesson.all.first { $0.labFolder == target.path }?.sourceFolder ?? target.path
     }
@@ -82,7 +83,7 @@ struct LayoutTests {
     }
   }
 
-  @Test("the reference lists exactly the environment variables that are used")
+  @Test("environment.md lists exactly the environment variables that are used")
   func variables() throws {
     func names(in files: [String]) throws -> Set<String> {
       let lines = try files.flatMap { try checkout.text(of: $0).lines.filter { $0.containsBytes("RAFTLABS_") } }

@@ -11,7 +11,7 @@ import Testing
 struct StyleTests {
   private let checkout = Checkout.repository
 
-  @Test("lessons import only their prerequisites and the vocabulary; the simulator and the tools import no lesson")
+  @Test("lessons import only their prerequisites and the shared types; the simulator and the tools import no lesson")
   func layers() throws {
     let modules = (Array(Layers.allowedImports.keys) + Layers.withoutLessons).map { ($0, Layout.folder(of: $0)) }
     for (layer, folder) in modules + Lesson.all.map({ ($0.name, $0.emptyServerFolder) }) {
@@ -61,6 +61,8 @@ private enum Layers {
     "Simulator": ["Vocabulary", "Bytes", "Synchronization"],
     "Checkers": ["Linearizability", "Simulator", "Vocabulary", "Synchronization"],
   ]) { imports, lesson in
+    // A lesson's `stack` is the lesson and its prerequisites, and its `libraries` are the provided modules that it
+    // introduces.
     let provided = Set(["Vocabulary", "Bytes"] + lesson.stack.flatMap(\.libraries))
     imports[lesson.name] = provided.union(lesson.prerequisites.map(\.name))
     for name in lesson.libraries { imports[name] = provided }

@@ -77,7 +77,7 @@ struct HelperUseTests {
     }
   }
 
-  @Test("submit warns, and adds the earlier lab without submitting it")
+  @Test("submit warns, and includes the earlier lab's files without submitting that lab for a mark")
   func packsEarlierLabs() throws {
     try withLabs("public func median() {}", "func f() { median() }") { checkout in
       let printed = CapturedOutput()

@@ -94,15 +94,17 @@ struct SubmissionArchiveTests {
     }
   }
 
-  @Test("the receipt warns about open holes and untested code")
+  @Test("the output of `lab submit` warns about open holes and untested code")
   func warns() throws {
     let hole = OpenHole(number: "1.3", file: "A.swift", line: 1)
     let test = Progress.Test(test: "A/a", points: 2, passed: true)
-    func warnings(_ open: [OpenHole], _ tests: [lab.Progress.Test], changed: Bool = false, broken: Bool = false)
+    func warnings(
+      _ open: [OpenHole], _ tests: [lab.Progress.Test], changed: Bool = false, hasCompileError: Bool = false
+    )
       -> [String]
     {
       let status = LessonStatus(
-        lesson: lesson, open: open, holes: 3, tests: tests, hasChanged: changed, isBroken: broken)
+        lesson: lesson, open: open, holes: 3, tests: tests, hasChanged: changed, isBroken: hasCompileError)
       let manifest = SubmissionArchive.Manifest(version: nil, lessons: [1], files: files, hasRubric: false)
       return SubmissionReceipt(archive: "a.zip", manifest: manifest, statuses: [status]).document.warnings
     }
@@ -111,6 +113,6 @@ struct SubmissionArchiveTests {
     #expect(warnings([hole, hole], [test]) == ["lesson 1: hole 1.3 is still open, along with 1 other"])
     #expect(warnings([], []) == ["lesson 1 has not been tested; run \(command)"])
     #expect(warnings([], [test], changed: true) == ["lesson 1 has changed since it was tested; run \(command)"])
-    #expect(warnings([], [test], broken: true) == ["lesson 1 does not compile; run \(command)"])
+    #expect(warnings([], [test], hasCompileError: true) == ["lesson 1 does not compile; run \(command)"])
   }
 }

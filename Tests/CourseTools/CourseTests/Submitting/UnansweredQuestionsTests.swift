@@ -9,13 +9,14 @@ import Testing
 
 @Suite("Submitting with unanswered questions", .deadline)
 struct UnansweredQuestionsTests {
+  /// The JSON output of `lab submit`.
   private struct Receipt: Decodable {
     let warnings: [String]
   }
 
   private static let handout = "Answer in a few sentences each:\n  1. Is it\n     safe?\n  2. When?\n  3. How many?\n"
 
-  /// The template, with these texts below its questions.
+  /// The initial `answers.md`, or template, with these texts below its questions.
   private static func filled(_ first: String = "", _ second: String = "", _ third: String = "") -> String {
     """
     # Lab 1: written answers
@@ -80,8 +81,8 @@ struct UnansweredQuestionsTests {
     for text in Self.completeFiles { try expectUnanswered([], in: text) }
   }
 
-  @Test("dividing the answers loses no text, and keeps a file whole if its numbers are unclear")
-  func divides() throws {
+  @Test("splitting the answers by question loses no text, and keeps a file whole if its numbers are unclear")
+  func splitsByQuestion() throws {
     try withCheckout(of: []) { checkout in
       try checkout.write(Self.handout, to: Lesson.all[0].handout)
       let questions = WrittenQuestions(of: Lesson.all[0], in: checkout)

@@ -43,6 +43,7 @@ struct EditorFileTests {
       #expect(try StartCommand(lesson: lesson).run(in: context))
       #expect(try checkout.openHoles(of: lesson) == [])
       #expect(try SubmissionArchive(of: [lesson], in: checkout).manifest.files == ["\(lesson.labFolder)/A.swift"])
+      // `labState` has the files that `lab watch` monitors.
       #expect(Array(checkout.labState(of: [lesson]).files.keys) == ["\(lesson.labFolder)/A.swift"])
       #expect(try ResetCommand(lesson: lesson).run(in: context))
       #expect(editorFiles.allSatisfy { checkout.exists("\(lesson.labFolder)/\($0)") })

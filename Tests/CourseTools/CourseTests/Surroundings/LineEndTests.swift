@@ -52,6 +52,7 @@ struct LineEndTests {
       let progress = try checkout.text(of: Progress.file).replacing("\n", with: "\r\n")
       try checkout.write(progress, to: Progress.file)
       #expect(try checkout.progress.hintsShown(for: "1.1") == 3)
+      // A hunk's `own` lines are the student's.
       let hunks = try SolutionComparison(of: lesson, in: checkout).passages
       #expect(hunks.map(\.own) == [["  return hole(\"1.1\", false)"]])
       #expect(hunks.map(\.solution) == [["  return true"]])

@@ -27,7 +27,7 @@ struct ReadOnlyTests {
     }
   }
 
-  @Test("the map is shown")
+  @Test("`lab map` shows the overview of the lessons")
   func showsMap() throws {
     try withReadOnlyCheckout { context, printed in
       let isSuccess = try MapCommand().run(in: context)

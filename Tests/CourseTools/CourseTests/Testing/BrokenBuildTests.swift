@@ -75,21 +75,23 @@ struct BrokenBuildTests {
     #expect(brokenBuild.text.contains("Foundation has a `\(type)` too") == (type != "Entry"))
   }
 
-  @Test("the verdict names the lesson whose files do not compile")
+  @Test("the last line names the lesson whose files do not compile")
   func namesBrokenLesson() {
-    func verdict(on locations: [String], _ source: CodeSource = .allLabs) -> String {
+    func lastLine(forErrorsAt locations: [String], _ source: CodeSource = .allLabs) -> String {
       let brokenBuild = BrokenBuild(output: errors(in: locations), lesson: Lesson.all[1], source: source)
       return String(brokenBuild.text.lines.last ?? "")
     }
     let first = "Labs/1-LeaderElection/A.swift:1:1"
     let second = "Labs/2-LogReplication/A.swift:1:1"
-    #expect(verdict(on: [second]) == "Your code for lesson 2 does not compile yet.")
+    #expect(lastLine(forErrorsAt: [second]) == "Your code for lesson 2 does not compile yet.")
     #expect(
-      verdict(on: [second, first])
+      lastLine(forErrorsAt: [second, first])
         == "Lesson 2 depends on your code for lesson 1, which does not compile. Run `swift run lab test 1` and fix"
         + " that lesson first.")
-    #expect(verdict(on: ["Tests/2-LogReplication/A.swift:1:1"]).hasPrefix("The errors are in code that calls yours"))
-    #expect(verdict(on: [], .labs) == "The code does not compile yet.")
-    #expect(verdict(on: [first], .reference) == "The reference solution for lesson 2 does not compile.")
+    #expect(
+      lastLine(forErrorsAt: ["Tests/2-LogReplication/A.swift:1:1"]).hasPrefix("The errors are in code that calls yours")
+    )
+    #expect(lastLine(forErrorsAt: [], .labs) == "The code does not compile yet.")
+    #expect(lastLine(forErrorsAt: [first], .reference) == "The reference solution for lesson 2 does not compile.")
   }
 }

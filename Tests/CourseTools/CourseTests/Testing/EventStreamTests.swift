@@ -15,7 +15,8 @@ struct EventStreamTests {
     return TestResult.results(from: try EventStreamText(stream).events(), cause: trap)
   }
 
-  // These helpers each return one line of the stream. The key `played` is the number of seeds that were simulated.
+  // These helpers each return one line of the stream. `played` seeds were simulated, of which `failing` failed, and
+  // `place` is where the test is declared.
 
   private func began(_ test: String) -> String {
     #"{"event":"began","test":"\#(test)","title":"a title","points":5,"section":"§5.2","place":"A.swift:1"}"#
@@ -31,7 +32,6 @@ struct EventStreamTests {
 
   @Test("a crash after foreign input breaks only a convention, until that input is over or the next run starts")
   func foreignInput() throws {
-    // Foreign input is input that a test writes, and that a cluster of the student's servers may never produce.
     let foreign = #"{"event":"foreignInput","test":"A/a","report":"The test used an unknown server."}"#
     let crashed = try results(began("A/a"), run("A/a", seed: 1), foreign)[0]
     #expect(crashed.violations == [.convention] && crashed.category == .convention && crashed.inconclusive == nil)
@@ -48,7 +48,7 @@ struct EventStreamTests {
     #expect(results[0].passed)
     #expect(results[0].earned == 5)
     #expect(results[0].lastRun == Run(servers: 3, seed: 7))
-    #expect(results[0].sizes == [3])
+    #expect(results[0].sizes == [3], "the cluster sizes")
   }
 
   @Test("a test's seed count is that of its largest case, or zero if it did not finish")
@@ -110,6 +110,7 @@ struct EventStreamTests {
   @Test("the watchdog's reason takes precedence over the inferred one")
   func prefersWatchdogReason() throws {
     for kind in [Termination.Kind.timedOut, .memory, .exited] {
+      // The watchdog inside the test process writes this event before it ends the process.
       let stopped = #"{"event":"stopped","kind":"\#(kind.rawValue)","test":"A/a","why":"did what it did"}"#
       #expect(try results(began("A/a"), stopped)[0].termination == Termination(kind: kind, reason: "did what it did"))
     }
@@ -150,7 +151,7 @@ struct EventStreamTests {
     #expect(cause.contains(expectedCause), "\(cause)")
   }
 
-  @Test("a process that the monitor terminated reports the exceeded limit")
+  @Test("a process that `lab` killed reports the exceeded limit")
   func reportsExceededLimit() {
     let unresponsive = TestProcessResult(
       events: [], exitStatus: .signalled(9), output: "", killReason: .unresponsive(seconds: 70))

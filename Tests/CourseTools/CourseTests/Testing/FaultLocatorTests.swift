@@ -4,7 +4,7 @@ import Testing
 
 @testable import Course
 
-/// A suspect is a function that probably contains the bug, according to the coverage counters that each test executed.
+/// `FaultLocator` chooses suspects from the code coverage counters that each test incremented.
 @Suite("Choosing suspects", .deadline)
 struct FaultLocatorTests {
   /// Counter N belongs to the function `fN`, on line N + 1. `f6` is from an earlier lesson, and `f7` is provided.
@@ -38,7 +38,7 @@ struct FaultLocatorTests {
     locator(results).suspects(of: results[results.count - 1]).prime.map(\.name)
   }
 
-  @Test("a component check names the function that it called, even if another bug fails more tests")
+  @Test("a component test names the function that it called, even if another bug fails more tests")
   func namesCalledFunction() {
     #expect(primeSuspects(failing("A/a", [0]), failing("A/b", [0]), failing("A/c", [0], [1, 7])) == ["f1"])
   }
@@ -56,7 +56,7 @@ struct FaultLocatorTests {
     #expect(locator(results).suspects(of: failing("C/a", [1], isSimulated: true)).functions.map(\.name) == ["f1"])
   }
 
-  @Test("in a simulation, passing component tests clear a function, and the last events decide among the rest")
+  @Test("in a simulation, passing component tests rule out a function, and the last events decide among the rest")
   func narrowsSimulation() {
     #expect(primeSuspects(passing("A/a", [4]), failing("B/a", [0, 1], [2], [3, 4], isSimulated: true)) == ["f3"])
   }

@@ -62,7 +62,7 @@ struct OwnTestFilesTests {
     #expect(CompilerOutput(log, of: "/p").summary == "Tests/My.swift:8:5: error: ambiguous")
   }
 
-  @Test("a name with backticks and quotes stays one word in a suggested command")
+  @Test("a name with backticks and quotes is quoted for the shell in a suggested command")
   func quotesNames() {
     let command = Run(servers: 3, seed: 1).replayCommand(lesson: 1, test: "My/`it's late`", sourceOption: "")
     #expect(command == #"swift run lab replay 1 'My/`it'\''s late`' --servers 3 --seed 1"#)

@@ -6,6 +6,7 @@ import Testing
 @testable import Course
 @testable import lab
 
+/// A `PostMortem` is the report from rerunning a test that crashed, hung or exited its process.
 @Suite("Tests that terminate their process", .deadline)
 struct PostMortemTests {
   private let crashOutput = """
@@ -71,7 +72,7 @@ struct PostMortemTests {
               log.store(
                 zeros, after: index)
       """
-    // Each record has the file and line of a `noted` loop, its current element, and that element's parts. The last two
+    // Each record has the file and line of a loop over `tracked(…)`, its current element, and that element's parts. The last two
     // records are invalid.
     let cases = ["T\t2\t([1, 2], 7, 3)\t[1, 2]\t7\t3", "T\t5\t9", "T\t-1\t9", "cut sho"]
     let call = TestCall(at: 6, in: text, cases: cases) { _ in text }

@@ -181,6 +181,7 @@ struct ReportTests {
   @Test("a crash is reported with its last event and the command that replays it")
   func reportsCrash() {
     let crashed = result("A/dies", termination: Termination(kind: .trapped, reason: "trapped"))
+    // A trace starts with a heading that names the servers.
     let trace = ["names"] + (1...30).map { "event \($0)" }
     let text = PostMortem(result: crashed, lesson: 1, source: .labs, rerun: .terminated(trace: trace)).text
     #expect(text.contains("The run with 3 servers and seed 7 trapped"))

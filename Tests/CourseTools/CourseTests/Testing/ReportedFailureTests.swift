@@ -46,7 +46,7 @@ struct ReportedFailureTests {
     #expect(reportedTest(random, fiveServers, threeServers, direct) == "D/direct")
   }
 
-  @Test("a violated rule ranks above cost and liveness failures, and short runs above long ones")
+  @Test("excess messages and liveness failures rank below other violations, and long runs below short ones")
   func prefersCauses() {
     func failed(_ property: String, after events: Int) -> Failure {
       Failure(run: Run(servers: 3, seed: 1), property: property, section: "", headline: "", report: "", events: events)

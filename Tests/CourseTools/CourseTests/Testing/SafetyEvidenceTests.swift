@@ -37,13 +37,13 @@ struct SafetyEvidenceTests {
     let lesson = try Lesson.named("6")
     let results = [TestResult(test: "Stores/basics", title: "", points: 97, section: "")] + failing
     var grade = Grade(lesson: lesson, source: .labs, results: results, openHoles: open)
-    let rubric = try #require(try Checkout.own.settings(for: [lesson]).rubric)
+    let rubric = try #require(try Checkout.repository.settings(for: [lesson]).rubric)
     grade.rubric = rubric
     grade.mark = Mark(of: PointsTable().markedTests(with: results), inLab: 6, by: rubric)
     return Report(grade: grade, terminal: Terminal(columns: 80))
   }
 
-  @Test("a component failure comes with the most visible harm, and the command for that very run")
+  @Test("a failed component test comes with the most visible harm, and the command for that very run")
   func showsBoth() throws {
     let report = try report(
       componentFailure, unsafeResult("Restarts/early", "S1 replied early."),
@@ -52,6 +52,7 @@ struct SafetyEvidenceTests {
       Harm: C2 read 7.
       Replay:  swift run lab replay 6 Restarts/read --servers 3 --seed 7 --original
       """
+    // The short report must fit in the given number of terminal rows.
     for text in [report.summary(fitting: 22), report.summary(fitting: 10), report.text] {
       #expect(text.contains("A safety violation (Restarts/read)") && text.contains(harm))
       #expect(text.contains("FAIL  Replicas/snapshots"))
@@ -96,7 +97,7 @@ struct SafetyEvidenceTests {
     #expect(!text.contains("is done") && text.contains("Fill hole 6.21"))
   }
 
-  @Test("a crash that caps the mark is shown beside the component failure")
+  @Test("a crash that caps the mark is shown beside the failed component test")
   func crash() throws {
     var trapped = TestResult(test: "LongRuns/faults", title: "", points: 1, section: "", sizes: [5])
     trapped.lastRun = Run(servers: 5, seed: 2)

@@ -3,7 +3,7 @@ import SuiteProtocol
 import TestTraits
 import Testing
 
-@Suite("The protocol between the tools and a test process", .deadline)
+@Suite("The protocol between `lab` or the grader and a test process", .deadline)
 struct SuiteProtocolTests {
   private let failure = Failure(
     run: Run(servers: 3, seed: .max), failing: 2, seedCount: 20, property: "Votes", section: "§5.2", holes: ["1.2"],
@@ -12,6 +12,7 @@ struct SuiteProtocolTests {
   @Test("each event is one line with fixed field names, and decodes to the same event")
   func lines() throws {
     let directCallFailure = Failure(property: "P", section: "", headline: "h", report: "r")
+    // In the JSON, `place` is where the test is declared, and `played` seeds were simulated, of which `failing` failed.
     let lines: [(SuiteEvent.Payload, String)] = [
       (
         .began(title: "t", points: 2, section: "§5", location: "A.swift:3"),
@@ -44,23 +45,24 @@ struct SuiteProtocolTests {
     }
   }
 
-  @Test("options from a tool are passed unchanged, and override the user's variables")
+  @Test("encoded options are passed unchanged, and override the user's environment variables")
   func passesOptions() throws {
     var options = SuiteOptions()
     options.onlyRun = Run(servers: 3, seed: .max)
     options.seedBase = .max
+    // `ledger` is the path of the event stream, and `player` selects the run that the interactive player opens.
     options.ledger = "a \"b\"/c"
     options.player = .failing
     options.serverCommand = ["grader", "two\nlines"]
     let json = try options.encoded()
     let environment = [SuiteOptions.variable: json, "RAFTLABS_SEEDS": "1", "RAFTLABS_TIME_LIMIT": "999"]
     #expect(try SuiteOptions(environment: environment) == options)
-    // `ledger` is the path of the event stream. The hostile submissions in the grader's tests read it from this key.
+    // The hostile submissions in the grader's tests read the path from this key.
     let fields = try JSONSerialization.jsonObject(with: Data(json.utf8)) as? [String: Any]
     #expect(fields?["ledger"] as? String == options.ledger)
   }
 
-  @Test("without a tool, the user's variables set the options")
+  @Test("without encoded options, the user's environment variables set the options")
   func readsVariables() throws {
     var expected = SuiteOptions()
     #expect(try SuiteOptions(environment: [:]) == expected)
@@ -69,6 +71,7 @@ struct SuiteProtocolTests {
     expected.timeLimit = 86_400
     expected.ledger = "l"
     expected.trace = "t"
+    // The lessons that are built from the student's files.
     expected.mine = [1, 2]
     let environment = [
       "RAFTLABS_SEEDS": "40", "RAFTLABS_SEED_BASE": "0", "RAFTLABS_TIME_LIMIT": "86400", "RAFTLABS_LEDGER": "l",

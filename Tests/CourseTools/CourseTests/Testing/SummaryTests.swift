@@ -42,7 +42,7 @@ struct SummaryTests {
       terminal: terminal)
   }
 
-  @Test("a rare safety failure is shown before a convention that fails in a short script")
+  @Test("a rare safety failure is shown before a convention that fails in a short scripted test")
   func safetyFirst() {
     let convention = Failure(property: "Votes", section: "", category: .convention, headline: "", report: "")
     let scriptedTest = TestResult(
@@ -51,7 +51,7 @@ struct SummaryTests {
     #expect(grade.reportedTest?.test == "LongRuns/bad")
   }
 
-  @Test("it has the score, the rule, the events with their output, where to look, and the next commands")
+  @Test("it has the points, the rule, the events with their output, where to look, and the next commands")
   func layout() {
     #expect(
       report(events: 3).summary(fitting: 38) == """
@@ -83,8 +83,8 @@ struct SummaryTests {
         """)
   }
 
-  @Test("a long run loses its unmarked events first, oldest first")
-  func keepsMarkedEvents() {
+  @Test("a long run loses the events that did not lead to the violation first, oldest first")
+  func keepsCauses() {
     let text = report(events: 90).summary(fitting: 38)
     #expect(text.lines.count == 38)
     #expect(text.contains(">  1.000  event 1\n") && text.contains("! 89.000"))
@@ -123,7 +123,7 @@ struct SummaryTests {
     #expect(report.text.contains(lines + "Labs/A.swift:1: "))
   }
 
-  @Test("in a small terminal, compiler errors are cut short to leave room for the verdict")
+  @Test("in a small terminal, compiler errors are cut short to leave room for the closing message")
   func fitsErrors() {
     let output = (1...30).map { "/p/Labs/1-LeaderElection/A.swift:\($0):1: error: wrong\n 1 | wrong\n\n" }.joined()
     let brokenBuild = BrokenBuild(output: CompilerOutput(output, of: "/p"), lesson: lesson, source: .labs)

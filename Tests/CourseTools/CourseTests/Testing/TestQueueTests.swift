@@ -5,9 +5,10 @@ import Testing
 
 @testable import Course
 
+/// Every process visits all tests in the same order, and runs those that it claims first.
 @Suite("Dividing a suite among processes", .deadline)
 struct TestQueueTests {
-  @Test("each test runs once, and the queue has the serial order")
+  @Test("each test runs once, and the queue lists the tests in their original order")
   func claims() throws {
     try withCheckout(of: []) { folder in
       let tests = (1...50).reversed().map { "Suite/test\($0)" }

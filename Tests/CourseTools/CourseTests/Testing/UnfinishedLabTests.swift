@@ -53,7 +53,7 @@ struct UnfinishedLabTests {
     #expect(text.contains("Delete the call to `hole` at A.swift:5") && !text.contains("Fill hole"))
   }
 
-  @Test("a test that reaches an open hole names that hole, and not what the placeholder did")
+  @Test("a test that reaches an open hole names that hole, and not the failure that its placeholder value caused")
   func namesHole() {
     let text = summary(Self.call)
     #expect(text.contains("this test needs hole 1.2.") && !text.contains("A candidate"))

@@ -24,7 +24,7 @@ struct WatchTests {
     }
   }
 
-  /// A snapshot of files with these sizes.
+  /// A folder's state with files of these sizes.
   private func state(_ sizes: [String: Int]) -> FolderState {
     FolderState(files: sizes.mapValues { FolderState.Stamp(size: $0, modified: .distantPast) })
   }
@@ -53,21 +53,21 @@ struct WatchTests {
 
   @Test("saves in quick succession are reported together")
   func batchesSaves() {
-    let snapshots = [
+    let fileSizes = [
       ["A": 1, "B": 1, "C": 1], ["A": 2, "B": 1, "C": 1], ["A": 2, "B": 2, "C": 1], ["A": 2, "B": 2, "C": 2],
     ]
-    let states = (snapshots + snapshots.suffix(1)).map(state)
+    let states = (fileSizes + fileSizes.suffix(1)).map(state)
     var watcher = makeWatcher(ScriptedFolder(states))
     #expect(watcher.nextChanges() == ["A", "B", "C"])
   }
 
   @Test("a file that an editor removes briefly while saving is handled")
   func waitsForRenaming() {
-    let snapshots = [["A": 1], [:], ["A": 2], ["A": 2]].map(state)
-    var watcher = makeWatcher(ScriptedFolder(snapshots))
+    let states = [["A": 1], [:], ["A": 2], ["A": 2]].map(state)
+    var watcher = makeWatcher(ScriptedFolder(states))
     #expect(watcher.nextChanges() == ["A"])
-    let unchangedSnapshots = [["A": 1], [:], ["A": 1], ["A": 1]].map(state)
-    var otherWatcher = makeWatcher(ScriptedFolder(unchangedSnapshots))
+    let unchangedStates = [["A": 1], [:], ["A": 1], ["A": 1]].map(state)
+    var otherWatcher = makeWatcher(ScriptedFolder(unchangedStates))
     #expect(otherWatcher.nextChanges() == nil)
   }
 

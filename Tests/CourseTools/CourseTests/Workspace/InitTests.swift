@@ -7,11 +7,12 @@ import Testing
 @testable import Course
 @testable import lab
 
+/// `lab init` creates a student's workspace: a new git repository with a copy of the course.
 @Suite("Creating a workspace", .deadline, .requires("git", "tar", "gzip"))
 struct InitTests {
   private static let labFile = "Labs/1-LeaderElection/Election.swift"
 
-  /// Runs the body in a folder that holds `my course`, a small student repository with build products and progress.
+  /// Runs the body in a folder that holds `my course`, a small student repository with build products and a progress file.
   private func withCourse(_ body: (Checkout) throws -> Void) throws {
     try withCheckout(of: ["my course/.build/a.o", "my course/.progress.json"]) { folder in
       try folder.write("Package(name: \"RaftLabs\")", to: "my course/Package.swift")
@@ -49,7 +50,7 @@ struct InitTests {
   func creates(preparation: String, source: String) throws {
     try withCourse { folder in
       try shell(preparation, in: folder)
-      #expect(try initialize(from: source, in: folder).results.contains("lab test 1"))
+      #expect(try initialize(from: source, in: folder).standardOutput.contains("lab test 1"))
       let workspace = Checkout(root: folder.url("new/raft"))
       #expect(try workspace.text(of: Self.labFile) == "original")
       #expect(try Git(of: workspace)?.output(of: ["show", "HEAD:\(Self.labFile)"]) == "original")
@@ -73,7 +74,7 @@ struct InitTests {
   func uncommitted() throws {
     try withCourse { folder in
       try shell("\(Self.commitScript); echo changed >\(Self.labFile)", in: folder)
-      #expect(try initialize(from: "$/my course", in: folder).notes.contains("uncommitted changes"))
+      #expect(try initialize(from: "$/my course", in: folder).standardError.contains("uncommitted changes"))
       #expect(try folder.text(of: "new/raft/\(Self.labFile)") == "original")
     }
   }

@@ -6,10 +6,10 @@ import Testing
 @testable import Course
 @testable import lab
 
-/// A lesson's stack is that lesson and all that it depends on. `.allLabs`, the option `--mine`, builds all of them
-/// from the student's labs, whereas `.labs`, the default, uses the reference solutions for earlier lessons.
+/// A selection's `own` lessons are built from the student's labs. With `.allLabs`, the option `--mine`, those include
+/// the earlier lessons, for which `.labs`, the default, uses the reference solutions.
 @Suite("Running a lesson on the student's own earlier labs", .deadline)
-struct OwnStackTests {
+struct OwnEarlierLabsTests {
   /// Runs the body in a checkout where the labs with these numbers are finished, in open or in guided form. Every other
   /// lab has an unfilled hole.
   private func withLabs(open: [Int], guided: [Int] = [], hasSolutions: Bool = true, _ body: (Context) throws -> Void)
@@ -29,7 +29,7 @@ struct OwnStackTests {
   }
 
   @Test(
-    "the cluster runs the last written lab, and names the author of each layer",
+    "the cluster runs the last written lab, and says whose code each layer is",
     arguments: [
       ([1], [], "your lab 1; journal: reference lesson 3; service: reference lesson 6"),
       ([1, 2, 3], [], "your lab 2; journal: your lab 3; service: reference lesson 6"),
