@@ -88,7 +88,8 @@ extension CheckedCluster where Server: Reconfigurable {
       """)
   }
 
-  /// Checks that `leader` is the leader of `term`. `context` begins the failure message.
+  /// Checks that `leader` is the leader of `term`. `check` is the failure's category and rule, and `context` begins its
+  /// message.
   func expectLeader(_ leader: ServerID, in term: Term, _ check: Check, _ context: String) throws {
     try require(
       self.leader == leader && self.term(leader) == term, check,

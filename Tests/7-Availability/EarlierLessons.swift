@@ -88,7 +88,8 @@ struct EarlierLessons {
   @Test("The conventions of the earlier labs still hold", .graded("§5.1, §5.3"))
   func conventions() {
     let rules = [.followerProgress, .compaction] + Property.electionRules + Property.replicationRules
-    // `replay` drives the cluster, and also delivers delayed and duplicate copies of its messages.
+    // `compacting` makes servers take a snapshot every few entries. `replay` drives the cluster, and also delivers
+    // delayed and duplicate copies of its messages.
     Scenarios(lab).earlierConventions(rules, settings: compacting) { replay, cluster in
       try replay.sendSnapshot(in: &cluster)
       try replay.removeAndAdd(in: &cluster)
@@ -120,6 +121,7 @@ struct EarlierLessons {
       let hasSteppedDown = try cluster.run(until: { !$0.leads(leader) }, within: .seconds(3))
       guard try cluster.reached(hasSteppedDown, "\(leader) to step down") else { return }
 
+      // What the leader reported to the administrator who requested the change.
       let outcome = cluster.simulation.world.outcomes.last
       let isDone = if case .done = outcome { true } else { false }
       try require(

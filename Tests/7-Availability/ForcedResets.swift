@@ -5,7 +5,8 @@ import Simulator
 import Testing
 import Vocabulary
 
-/// Tests `resetPeers` and its safeguards (`reset_peers` in braft).
+/// Tests `resetPeers`, which forces a new set of voters on a cluster that has lost its majority, and its safeguards.
+/// The C++ library braft calls it `reset_peers`.
 @Suite("Forced resets")
 struct ForcedResets {
   private let resetAdvice =

@@ -17,6 +17,7 @@ struct HealthyClusters {
     arguments: [3, 5])
   func tenHours(servers: Int) {
     lab.examine(servers: servers, settings: slowSettings, covering: .lostMessage) { cluster in
+      // A server's timers take 2.5% less or more time than they should.
       for id in cluster.servers { cluster.world { $0.setClockRate(id.number % 2 == 0 ? 0.975 : 1.025, of: id) } }
       let leader = try cluster.awaitLeader(within: .seconds(2000))
       try cluster.run(for: .seconds(200))

@@ -90,6 +90,7 @@ struct Learners {
         """,
         advice:
           "Reset S4's progress when its promotion starts. Old replies do not prove that S4 is still running.")
+      // Wait until the leader gives up and reports that to the administrator.
       _ = try cluster.run(until: { $0.simulation.world.outcomes.last == .notCaughtUp([4]) }, within: .seconds(5))
 
       try cluster.start(4)

@@ -23,6 +23,7 @@ struct LongRuns {
       let term = cluster.term(leader)
       try cluster.run(for: .seconds(1))
       try cluster.expectLeader(leader, in: term, .progress(.stability), "All faults healed more than a second ago")
+      // Shut down a majority for good, and force the survivors to form a new cluster with `resetPeers`.
       try cluster.recoverFromLostMajority()
     }
   }

@@ -5,7 +5,8 @@ import Simulator
 import Testing
 import Vocabulary
 
-/// Tests that a leader steps down when it stops receiving replies from a quorum (thesis §6.2).
+/// Tests that a leader steps down when it stops receiving replies from a quorum (thesis §6.2). It counts them per
+/// period, and the timer "quorum check" ends a period.
 @Suite("CheckQuorum")
 struct LostQuorums {
   /// Checks that the leader steps down. By convention, it does so within two election timeouts and keeps its term.
@@ -93,6 +94,7 @@ struct LostQuorums {
       try require(
         isJoint, .progress(.changesComplete), "Expected S3 to append C_old,new within a second, but it did not.")
 
+      // Side 1 cuts off a majority of C_old, and side 2 a majority of C_new.
       let unreachable: ServerSet = side == 1 ? [1, 2] : [4, 5]
       cluster.partition(unreachable, from: cluster.servers.subtracting(unreachable))
       cluster.dropAll()

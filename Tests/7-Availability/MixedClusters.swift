@@ -5,7 +5,7 @@ import Simulator
 import Testing
 import Vocabulary
 
-/// Tests clusters in which some servers do not implement PreVote.
+/// Tests clusters that mix two versions: servers with even IDs run lesson 5's code, which does not implement PreVote.
 @Suite("Mixed clusters")
 struct MixedClusters {
   private let lab = Lab<MixedServer>(lesson: 7)

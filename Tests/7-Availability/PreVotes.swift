@@ -5,7 +5,8 @@ import Simulator
 import Testing
 import Vocabulary
 
-/// Tests that a server that cannot win an election does not disrupt the cluster (thesis §9.6).
+/// Tests that a server that cannot win an election does not disrupt the cluster (thesis §9.6). A pre-candidate is a
+/// server in a PreVote round.
 @Suite("PreVote")
 struct PreVotes {
   @Test(
@@ -144,6 +145,7 @@ struct PreVotes {
     examineUnderFaults(.preVote, seeds: 4)
   }
 
+  /// A server is sticky while leader stickiness applies to it.
   @Test("A sticky server ignores all candidates except the target of a transfer", .graded("Thesis §4.2.3"))
   func ignored() {
     lab.enforcing(.stickiness).examine(servers: 4, voters: [1, 2, 3], absent: [1, 2], covering: .ignoredCandidate) {
@@ -314,6 +316,7 @@ struct PreVotes {
       }
     }
 
+    // Repeat this for every partition of several configurations with learners.
     examineEveryPartition { cluster, side in
       // `side` is the part of the cluster that the leader can still reach.
       let term = cluster.term(side.leader)

@@ -5,7 +5,8 @@ import Simulator
 import Testing
 import Vocabulary
 
-/// Safety checks that earn no points. A violation still caps the lab's grade, as it does in any other suite.
+/// Safety checks that earn no points. A violation still caps the lab's grade, as it does in any other suite. The
+/// scenarios are in the module `SafetyScenarios`, which all labs share.
 @Suite("Safety")
 struct Safety {
   private let scenarios = Scenarios(lab.checkingOnlySafety)
@@ -26,6 +27,7 @@ struct Safety {
   func quorums() {
     scenarios.everyVoteRequest([Message.requestVote, Message.requestVoteInTransfer])
     scenarios.everyClusterSize()
+    // The leader has created, received or recovered the entries of an earlier term.
     scenarios.everyOriginOfOldEntries()
     scenarios.everyStageOfChange()
     let withLearners = voters([1, 2, 3], learners: [4, 5])
@@ -37,6 +39,7 @@ struct Safety {
   func followers() {
     scenarios.everyFollowerState(withConfigurations: true)
     scenarios.everyLateRequestAfterCompaction()
+    // These transfers are of snapshots, and a repair replaces a follower's conflicting entries.
     scenarios.everyInterruptedTransferOrChange()
     scenarios.emptySnapshot()
     scenarios.everyDelayedRepairReply()
@@ -55,6 +58,7 @@ struct Safety {
   @Test("Any message can arrive late, twice, after a restart or after a reelection", .graded("§5.1"))
   func oldMessages() {
     scenarios.oldMessages { cluster in
+      // Also check, after every event, the rules on which lab 8's leases depend.
       cluster.auditors.append(LeaseRules())
     } work: { replay, cluster in
       // `replay` drives the cluster, and also delivers delayed and duplicate copies of its messages.
@@ -67,6 +71,7 @@ struct Safety {
 
   @Test("A follower keeps the promise on which lab 8's leases depend", .graded("Thesis §6.4.1"))
   func stickiness() {
+    // The promise is to ignore candidates for the minimum election timeout after acknowledging a request.
     scenarios.everyAcknowledgment()
     scenarios.everyAcknowledgmentOfRepair()
   }

@@ -20,6 +20,7 @@ struct Stalls {
       // The IDs of the three voters add up to 6.
       let healthy = ServerID(6 - leader.number - crashed.number)
 
+      // A server is active if it has replied to the leader recently. These changes leave no quorum of such voters.
       let unsafeChanges: [MembershipChange] = [
         .remove(healthy), .remove(leader), .replace(with: [leader, crashed]), .replace(with: [crashed, 4]),
         .setLearners([healthy]),

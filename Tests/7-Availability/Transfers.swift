@@ -5,7 +5,7 @@ import Simulator
 import Testing
 import Vocabulary
 
-/// Tests leadership transfer (thesis §3.10).
+/// Tests leadership transfer (thesis §3.10), in which the leader sends TimeoutNow to make the target start an election.
 @Suite("Leadership transfer")
 struct Transfers {
   /// Requests a transfer and checks that the leader accepts it.
@@ -68,7 +68,7 @@ struct Transfers {
   private func examineTransfersWithinPartitions() {
     examineEveryPartition { cluster, side in
       guard side.isQuorum else { return }
-      // A joint configuration ends meanwhile.
+      // If the configuration is joint, let the change finish.
       try cluster.run(for: .milliseconds(200))
       let reachableVoters = cluster.committedConfiguration.voters.intersection(side.servers)
       for target in reachableVoters.subtracting([side.leader]) {

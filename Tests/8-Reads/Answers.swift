@@ -9,7 +9,7 @@ extension Response.Answer {
 }
 
 extension Step {
-  /// The numbers of the requests that the server returned a result for.
+  /// The numbers of the client requests for which the server returned a result while it handled this event.
   var served: [UInt64] { responses.filter(\.response.answer.isResult).map(\.response.number) }
 }
 

@@ -42,13 +42,15 @@ extension CheckedCluster where Server: Service, Server.Client == SubmittedClient
   }
 }
 
-/// Scenario steps that send reads directly to a server, as the client `reader`.
+/// Scenario steps that send reads directly to a server, as the client `reader`, for which the test writes the requests
+/// itself.
 extension CheckedCluster where Server: Service {
   /// Delivers a get from `reader` to a server. `number` identifies the request and its answers.
   @discardableResult
   mutating func sendRead(
     number: UInt64, at server: ServerID, _ consistency: ReadConsistency? = .linearizable
   ) throws -> Step {
+    // The command is in session 1.
     let get = Request.Call.command(StoreCommand.get("a").bytes, in: 1)
     return try send(Request(number: number, get, consistency: consistency), from: reader, to: server)
   }
@@ -58,7 +60,8 @@ extension CheckedCluster where Server: Service {
     responses(to: reader).map(\.response).filter { $0.number == number }.map(\.answer)
   }
 
-  /// Checks that a read from `sendRead` returns `value`. `context` describes the scenario for the failure message.
+  /// Checks that a read from `sendRead` returns `value`, and otherwise reports the rule `property`. `context` describes
+  /// the scenario for the failure message.
   ///
   /// Answering the first attempt within `limit` is only a convention. After that, the test retries like a client.
   mutating func expectRead(

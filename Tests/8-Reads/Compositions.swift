@@ -9,7 +9,9 @@ import Simulator
 import Testing
 import Vocabulary
 
-/// Tests the given code on other inner servers, and with the wrappers in other orders.
+/// Tests the given code with the servers nested in other ways. `ReadingServer` adds reads to the server that it wraps,
+/// `ServiceServer` adds a state machine, and `Durable` adds a journal. `StoreServer` is the usual nesting,
+/// `ReadingServer<Store, AvailableServer>`.
 @Suite("Compositions", .ungraded)
 struct Compositions {
   @Test(

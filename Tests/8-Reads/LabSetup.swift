@@ -12,7 +12,8 @@ import Vocabulary
 /// A key-value server without a disk that serves reads as this lesson describes.
 typealias StoreServer = ReadingServer<Store, AvailableServer>
 
-/// The test harness for this lesson.
+/// The test harness for this lesson. Its reports decode the store's commands, and it can shrink a run whose history is
+/// not linearizable.
 let lab = Lab<Submitted<StoreServer>>(lesson: 8).describing(with: Wording().forStore)
   .checkingHistory { try $0.expectLinearizable(within: $1) }
 
@@ -20,7 +21,8 @@ let lab = Lab<Submitted<StoreServer>>(lesson: 8).describing(with: Wording().forS
 let durableLab = Lab<Submitted<Durable<StoreServer>>>(lesson: 8).describing(with: Wording().forStore)
   .checkingHistory { try $0.expectLinearizable(within: $1) }
 
-/// A cluster of this lesson's servers.
+/// A cluster of this lesson's servers. `Submitted` marks the code under test, which the grader runs in a separate
+/// process.
 typealias Cluster = CheckedCluster<Submitted<StoreServer>>
 
 /// The client under test.
@@ -30,8 +32,8 @@ typealias SubmittedClient = Submitted<StoreServer>.Client
 /// down.
 let fastRetries = ServiceSettings(retry: .milliseconds(5) ... .milliseconds(10), maxRetryTimeout: .milliseconds(20))
 
-/// Settings that enable leases. The heartbeat interval is long enough that a lease expires before its timer is reused
-/// two heartbeats later.
+/// Settings that enable leases. Consecutive leases alternate between two timers. The heartbeat interval is long enough
+/// that a lease expires before its timer is reused.
 let withLeases = Settings(
   election: ElectionSettings(heartbeatInterval: .milliseconds(100)), service: fastRetries,
   reads: ReadSettings(mode: .lease))

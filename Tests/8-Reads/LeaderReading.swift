@@ -6,7 +6,8 @@ import Simulator
 import Testing
 import Vocabulary
 
-/// Tests of a leader that confirms its leadership before it answers reads (thesis §6.4).
+/// Tests of a leader that confirms its leadership before it answers reads (thesis §6.4). In each confirmation round, it
+/// sends ConfirmLeadership to the other voters.
 @Suite("Reads at the leader")
 struct LeaderReading {
   private let logBypassAdvice =
@@ -23,6 +24,7 @@ struct LeaderReading {
       try cluster.run(for: .milliseconds(100))
       let lastPosition = cluster.status(leader)?.last
 
+      // A read without a consistency level leaves the choice of method to the server's settings.
       for (number, consistency) in [(1, nil), (2, .linearizable)] as [(UInt64, ReadConsistency?)] {
         let step = try cluster.sendRead(number: number, at: leader, consistency)
         try require(
@@ -275,7 +277,8 @@ struct LeaderReading {
       }
       cluster.drop(.appendEntries)
 
-      // On a copy of the cluster, the remaining follower requests a read index. The three IDs add up to 6.
+      // On a copy of the cluster, the remaining follower requests a read index: the index up to which it must apply the
+      // log before it answers. The three IDs add up to 6.
       let follower = ServerID(6 - leader.number - successor.number)
       let request = ReadIndex(term: cluster.term(successor), read: ReadID(client: reader, number: 2))
       var copy = cluster
@@ -301,7 +304,7 @@ struct LeaderReading {
 
   @Test("Lost ConfirmLeadership requests are resent with the next heartbeat", .graded("Thesis §6.4"))
   func lostQuestions() {
-    // With this much drift, a lease expires before it can be acknowledged.
+    // With a clock drift of 99%, a lease expires before it can be acknowledged.
     for reads in [ReadSettings(mode: .readIndex), ReadSettings(mode: .lease, clockDrift: 99)] {
       lab.enforcing(.readIndex).examine(servers: 3, seeds: 3, settings: Settings(reads: reads)) { cluster in
         let leader = try cluster.writeOldValueAndAwaitLeader()

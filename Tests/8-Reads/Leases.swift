@@ -33,6 +33,7 @@ struct Leases {
     var settings = withLeases
     settings.election.heartbeatInterval = .milliseconds(interval)
     settings.reads.clockDrift = drift
+    // `drift` is in percent, and `interval` in milliseconds.
     let lease = settings.election.minimumTimeout * (100 - drift) / 100
     lab.enforcing(.lease).examine(servers: 3, settings: settings, link: .fifo) { cluster in
       let leader = try cluster.writeOldValueAndAwaitLeader()
@@ -78,8 +79,8 @@ struct Leases {
     }
   }
 
-  /// Checks that an expired lease serves no follower, and that a confirmation round does not renew it.
-  /// ConfirmLeadership does not make its receiver sticky.
+  /// Checks that an expired lease serves no follower, and that a confirmation round does not renew it. Unlike a
+  /// heartbeat, ConfirmLeadership does not start leader stickiness at its receiver.
   private func expectNoRenewal(by follower: ServerID, of leader: ServerID, _ original: Cluster) throws {
     try original.expectNoLeaseForFollowers(at: leader, "The lease of \(leader) has expired")
     var cluster = original
@@ -87,7 +88,7 @@ struct Leases {
     cluster.drop(.appendEntries)
 
     for case .confirmLeadership(let request) in cluster.inFlight(.confirmLeadership).map(\.message) {
-      // A design in which the request does make its receiver sticky may renew the lease.
+      // A design in which the request does start it may renew the lease.
       let step = try cluster.inject(.confirmLeadership(request), from: leader, to: follower)
       for case .arm(Timer("stickiness"), _) in step.effects where cluster.conventions != .all { return }
       try cluster.inject(.confirmLeadershipReply(request.reply(in: request.term)), from: follower, to: leader)
@@ -259,6 +260,7 @@ struct Leases {
     lab.enforcing(.lease, .stickiness).examine(
       servers: 4, voters: [1, 2, 3], absent: [1, 2, 3, 4], settings: withLeases
     ) { cluster in
+      // `usesLeases` finds out whether the design has leases, and needs a cluster that has not run yet.
       let unusedCluster = cluster
       cluster.world { $0.setDisk(DiskImage(savedState: PersistentState(term: 2)), of: 3) }
       // S4 joined later, so only its log shows that it is a voter.
@@ -361,7 +363,8 @@ extension Cluster {
     try require(isSent, .progress(.leadershipTransfer), "Expected the leader to send TimeoutNow, but it did not.")
   }
 
-  /// Returns the read index that a copy of the leader sends immediately in reply to a follower's ReadIndex, if any.
+  /// Returns the read index that a copy of the leader sends immediately in reply to a follower's ReadIndex, if any. The
+  /// follower would answer its client once it has applied the log up to that index.
   fileprivate func immediateReadIndex(at leader: ServerID) -> Index? {
     guard var server = simulation.server(leader) else { return nil }
     let request = ReadIndex(term: term(leader), read: ReadID(client: reader, number: 99))

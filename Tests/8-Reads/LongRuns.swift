@@ -15,6 +15,7 @@ struct LongRuns {
     durableLab.auditing([.service, .availability, .reads]).examineMix(servers: 5, seeds: 40) { cluster in
       cluster.add((1...3).map { _ in SubmittedClient(of: cluster.servers, cluster.simulation.settings.service) })
       var directReader = DirectReader()
+      // `weight` is how often the mixed run chooses this action, relative to the others.
       let read = Action<Submitted<Durable<StoreServer>>>(weight: 10) { cluster, id in
         try directReader.read(at: cluster.chance(0.5) ? id : cluster.randomServer(), in: &cluster)
       }
@@ -23,6 +24,7 @@ struct LongRuns {
 
       try cluster.healAndAwaitStability()
       try cluster.finishCalls()
+      // Cut the member `id` off from the other servers, but not from the clients.
       try cluster.finishCallsWithoutOneMember { cluster, id in
         for _ in 1...3 { try directReader.read(at: id, in: &cluster) }
         for client in cluster.clients {
@@ -30,6 +32,7 @@ struct LongRuns {
         }
       }
 
+      // Shut down a majority for good, and force the survivors to form a new cluster.
       try cluster.recoverFromLostMajority()
       for id in cluster.leaderConfiguration?.members ?? [] { try directReader.expectAnswer(from: id, in: &cluster) }
       try cluster.expectLinearizable()
@@ -41,14 +44,14 @@ struct LongRuns {
     lab.examine(servers: 3, link: .fifo) { cluster in
       let leader = try cluster.awaitLeader()
       let term = cluster.term(leader)
-      try readSteadily(in: &cluster, rounds: 40)
+      try readSteadily(in: &cluster, times: 40)
       try require(
         cluster.term(leader) == term, .progress(.stability),
         "Every server received a read every 10 ms. Expected \(leader) to remain the leader, but it was deposed.",
         advice: "Check that a read never postpones a heartbeat.")
 
       try cluster.crash(leader)
-      for _ in 1...30 where cluster.leader == nil { try readSteadily(in: &cluster, rounds: 10) }
+      for _ in 1...30 where cluster.leader == nil { try readSteadily(in: &cluster, times: 10) }
       try require(
         cluster.leader != nil, .progress(.liveness),
         "The leader crashed, and the others received a read every 10 ms. Expected a new leader in 3 s, but got none.",
@@ -57,8 +60,8 @@ struct LongRuns {
   }
 
   /// Sends a read to every running server once every 10 ms. The event count serves as a unique request number.
-  private func readSteadily(in cluster: inout Cluster, rounds: Int) throws {
-    for _ in 1...rounds {
+  private func readSteadily(in cluster: inout Cluster, times: Int) throws {
+    for _ in 1...times {
       for id in cluster.running { try cluster.sendRead(number: UInt64(cluster.coverage.events), at: id) }
       try cluster.run(for: .milliseconds(10))
     }

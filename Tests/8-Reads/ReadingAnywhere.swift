@@ -5,7 +5,8 @@ import Simulator
 import Testing
 import Vocabulary
 
-/// Tests of reads at followers and learners (thesis §6.4).
+/// Tests of reads at followers and learners (thesis §6.4). Such a server asks the leader for a read index, and answers
+/// once it has applied the log up to that index.
 @Suite("Reads at any server")
 struct ReadingAnywhere {
   @Test("Followers and learners return the latest value", .graded("Thesis §6.4"))
@@ -39,6 +40,8 @@ struct ReadingAnywhere {
         try require(count == 1, .convention(.followerReads), "Expected one answer to read \(number), but got \(count).")
       }
 
+      // Every response lists the members, so that clients can find the leader (the rule `.routes`). That includes the
+      // response to this request, which opens a session.
       try cluster.send(Request(number: 9, .open), from: reader, to: leader)
       _ = try cluster.run(until: { !$0.answers(to: 9).isEmpty }, within: .milliseconds(200))
       for (response, server) in cluster.responses(to: reader) {

@@ -49,7 +49,7 @@ struct Renewals {
       let leader = try cluster.writeOldValueAndAwaitLeader()
       for number in 1...6 as ClosedRange<UInt64> {
         try cluster.run(for: .milliseconds(100 + 10 * number))
-        // Simulate heartbeats that are so late that both leases expire first.
+        // Simulate heartbeats that are so late that both of the overlapping leases expire first.
         for timer in [Timer("first lease"), Timer("second lease")]
         where cluster.simulation.world.deadline(of: timer, at: leader) != nil {
           try cluster.fire(timer, of: leader)

@@ -22,6 +22,7 @@ struct Safety {
 
   @Test("A pause between any two of a leader's effects does not extend its lease", .graded("Thesis §6.4.1"))
   func pauses() {
+    // A heartbeat, a read, and a request to open a session.
     let events: [(inout Cluster) throws -> Void] = [
       { try $0.fire(.heartbeat, of: 1) }, { try $0.sendRead(number: 1, at: 1) },
       { try $0.send(Request(number: 1, .open), from: ClientID(8), to: 1) },
@@ -162,7 +163,8 @@ struct Safety {
     }
   }
 
-  /// Runs a scenario in which S1 is an established leader. Auditors check that a quorum or a lease justifies each read.
+  /// Runs a scenario in which S1 is a ready leader. After every event, auditors check that a quorum or a lease
+  /// justifies each read.
   private func examineWithLeader(
     servers: Int, _ settings: Settings = Settings(), _ scenario: @escaping (inout Cluster) throws -> Void
   ) {

@@ -8,6 +8,7 @@ import Vocabulary
 /// Tests that the given code does not leave a read waiting forever while a majority is healthy.
 @Suite("Stalls", .ungraded)
 struct Stalls {
+  /// A server keeps at most two requests waiting, and answers further ones with "busy".
   private let twoPendingRequests = Settings(service: ServiceSettings(pendingRequests: 2))
 
   @Test(

@@ -7,7 +7,8 @@ import Testing
 import Vocabulary
 
 /// Tests how one node handles Prepare and Accept, the two requests with which a new writer recovers a segment. A
-/// string such as "a b" stands for one edit per word.
+/// segment is identified by its first index, and `in:` gives an epoch. A string such as "a b" stands for one edit per
+/// word.
 @Suite("Acceptors")
 struct Acceptors {
   @Test("Prepare returns the copy of the requested segment, unless it is empty", .graded("HDFS-3077"))
@@ -97,7 +98,7 @@ struct Acceptors {
     let finalize = SegmentOperation.finalize(end: 3)
 
     let copies = [nil, empty, open, accepted, finalized]
-    // The copy that results from each of `copies`, or nil if the node is out of sync.
+    // The copy that results from each of `copies`, or nil if the operation does not fit it (`.outOfSync`).
     let table: [(operation: SegmentOperation, epoch: Epoch, results: [Segment?])] = [
       (.start, 3, [restarted, restarted, restarted, restarted, nil]),
       (append, 2, [nil, nil, segment(1, "a b a b", .open, in: 2), nil, nil]),
@@ -130,6 +131,7 @@ struct Acceptors {
         }
       }
 
+      // Also compare every short sequence of requests with the recorded results.
       try cluster.checkEverySequence()
     }
   }

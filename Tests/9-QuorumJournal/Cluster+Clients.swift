@@ -6,7 +6,8 @@ import QuorumJournal
 import Simulator
 import Vocabulary
 
-/// Helpers for tests that use the clients C1 to C4. C4 also serves as the reader.
+/// Helpers for tests that use the clients C1 to C4. C4 also serves as the reader. A client becomes the writer by taking
+/// over: it obtains a new epoch and recovers the last segment.
 extension Cluster {
   /// The identifiers of the clients.
   var clients: [ClientID] { simulation.clients.ids }
@@ -17,7 +18,7 @@ extension Cluster {
   /// Submits a command, which makes progress as simulated time advances.
   mutating func submit(_ command: JournalCommand, by client: ClientID) { simulation.call(command.bytes, by: client) }
 
-  /// Adds the clients.
+  /// Adds the clients, which are part of the code under test.
   mutating func addClients() {
     simulation.add((1...4).map { _ in Submitted<JournalNode>.Client(of: servers, simulation.settings.service) })
   }
@@ -186,12 +187,13 @@ extension Cluster {
     try takeOver(by: client, through: nodes ?? servers)
     try write("last", by: client)
 
-    let firstLog = try read(through: majorities[0]).flatMap(\.edits)
-    let secondLog = try read(through: majorities[majorities.count - 1]).flatMap(\.edits)
+    let firstEdits = try read(through: majorities[0]).flatMap(\.edits)
+    let secondEdits = try read(through: majorities[majorities.count - 1]).flatMap(\.edits)
     try require(
-      firstLog == secondLog, .safety(.journalReads),
+      firstEdits == secondEdits, .safety(.journalReads),
       """
-      Expected all majorities to show the same journal, but C4 read \(firstLog.inWords) and then \(secondLog.inWords).
+      Expected all majorities to show the same journal, but C4 read \(firstEdits.inWords) and then \
+      \(secondEdits.inWords).
       """)
   }
 

@@ -5,7 +5,8 @@ import LabSuite
 import Simulator
 import Vocabulary
 
-/// Helpers for tests that send their own requests to the node S1.
+/// Helpers for tests that send their own requests to the node S1. A copy is the node's version of a segment, and the
+/// cluster reports the epoch that the node has promised as its `term`.
 extension Cluster {
   /// Delivers a request, and returns the reply. Returns nil if the node crashes first.
   @discardableResult

@@ -9,6 +9,7 @@ import Vocabulary
 extension Cluster {
   /// Finds the sequences with a wrong result, and replays them with the usual checks, which categorize the failure.
   mutating func checkEverySequence() throws {
+    // The search for those sequences needs no trace, and no limit on the number of events.
     var initialCluster = tracing(nil)
     initialCluster.end = nil
     var check = ExhaustiveCheck(depth: 4, from: [("a new node", try Node(initialCluster))])
@@ -25,6 +26,7 @@ extension Cluster {
       check.call("\(request)", if: { $0.allows(request) }) { node, _ in (try? node.send(request))?.encoding }
     }
 
+    // `.node` is the table of expected results. These calls must not count as code coverage.
     let mismatches = try withoutCoverage { try check.mismatches(with: .node) }
     // Replay only one of the sequences that end in the same two calls and expect the same result.
     var replayedEndings: Set<[String?]> = []
@@ -104,7 +106,8 @@ private struct Node: Hashable {
     return reply
   }
 
-  /// Whether a writer can send the request, no other test awards points for it, and it breaks none of the rules.
+  /// Whether a correct writer can send the request, no other test awards points for it, and it breaks none of the
+  /// rules.
   func allows(_ request: JournalRequest) -> Bool {
     if request == .newEpoch(promise) || (try? cluster.isForeign(request)) == true { return false }
     // Only a crash in the middle of a batch leaves a copy that the batch overlaps, and `Segments` tests that.

@@ -6,7 +6,7 @@ import Simulator
 import Testing
 import Vocabulary
 
-/// Tests how a writer obtains its epoch.
+/// Tests how a writer obtains its epoch when it takes over, or becomes the writer.
 @Suite("Epochs")
 struct Epochs {
   @Test(
@@ -15,6 +15,7 @@ struct Epochs {
   func highest(servers: Int) {
     lab.examine(servers: servers, link: fifoLink) { cluster in
       cluster.addClients()
+      // Another client, C9, has obtained epoch 7 from S1.
       try cluster.send(.newEpoch(7), from: 9, expecting: .granted(lastSegment: nil))
       cluster.connect(1, to: cluster.majorities[0])
 
@@ -48,6 +49,7 @@ struct Epochs {
       }
 
       try cluster.finishCalls()
+      // Once the faults have healed, C1 must be able to take over and write.
       try cluster.expectRecovery(by: 1)
     }
   }

@@ -6,7 +6,8 @@ import Simulator
 import Testing
 import Vocabulary
 
-/// Systematically interrupts a recovery.
+/// Systematically interrupts a recovery, in which a client that takes over as the writer makes the nodes agree on the
+/// last segment. `expectRecovery` then checks that another client can take over and write without losing an edit.
 @Suite("Interruptions")
 struct Interruptions {
   /// Leaves a finalized segment, and copies of the next segment with one, two and three edits.

@@ -19,11 +19,12 @@ let lab = Lab<Submitted<JournalNode>>(lesson: 9).overridingAdvice(journalAdvice)
     Cluster(journalOf: count, settings: settings, link: link, seed: seed, trace: trace)
   }
 
-/// A cluster of this lesson's journal nodes.
+/// A cluster of this lesson's journal nodes. `Submitted` marks the code under test, which the grader runs in a separate
+/// process.
 typealias Cluster = CheckedCluster<Submitted<JournalNode>>
 
-/// Links on which a client's next request cannot overtake its previous one, so that a node falls out of sync only if
-/// the test makes it miss a request.
+/// Links on which a client's next request cannot overtake its previous one, so that a node's copy of a segment falls
+/// behind only if the test makes it miss a request.
 let fifoLink = Link(latency: .milliseconds(2) ... .milliseconds(3))
 
 /// Returns one edit for each word.

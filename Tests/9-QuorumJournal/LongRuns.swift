@@ -37,8 +37,8 @@ struct LongRuns {
     if cluster.chance(0.06) { cluster.connect(writer, to: [cluster.randomServer()]) }
   }
 
-  /// Sometimes starts a takeover, and then submits a random command. Replaced writers keep writing, because they are
-  /// not notified.
+  /// Sometimes makes a client take over as the writer, and then submits a random command. Replaced writers keep
+  /// writing, because they are not notified.
   private func submitRandomCommands(in cluster: inout Cluster, writer: inout ClientID, round: Int) {
     func submitIfIdle(_ command: JournalCommand, by client: ClientID) {
       let isBusy = cluster.calls.contains { $0.client == client && $0.outcome == nil }
@@ -86,6 +86,7 @@ struct LongRuns {
       try cluster.finishCalls()
       // Wait until the delayed requests have arrived, so that none of them fences the last writer.
       try cluster.run(for: .seconds(1))
+      // C1 must be able to take over and write, and every majority must show the same journal.
       try cluster.expectRecovery(by: 1)
     }
   }

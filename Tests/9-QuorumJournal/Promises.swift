@@ -6,7 +6,8 @@ import Simulator
 import Testing
 import Vocabulary
 
-/// Tests how one node grants epochs and fences older writers. A node's promise is the lowest epoch that it accepts.
+/// Tests how one node grants epochs and fences older writers. A node's promise is the lowest epoch that it accepts. A
+/// segment is identified by its first index, and `in:` gives an epoch.
 @Suite("Promises")
 struct Promises {
   @Test("A node grants each epoch once, and only if it is above its promise", .graded("HDFS-3077"))
@@ -33,6 +34,7 @@ struct Promises {
         try cluster.send(.segment(1, operation, in: 2), expecting: .fenced(by: 3), .fencing)
         try cluster.restart(1)
       }
+      // The node has stored nothing.
       try cluster.expectSegments(rule: .fencing)
     }
   }

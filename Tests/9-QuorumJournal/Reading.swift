@@ -6,7 +6,7 @@ import Simulator
 import Testing
 import Vocabulary
 
-/// Tests that a reader gets every acknowledged edit.
+/// Tests that a reader gets every acknowledged edit. A string such as "a b" stands for one edit per word.
 @Suite("Reading")
 struct Reading {
   @Test("Every majority shows all acknowledged edits, although no node has them all", .graded("HDFS-3077"))

@@ -6,7 +6,8 @@ import Simulator
 import Testing
 import Vocabulary
 
-/// Tests how a new writer recovers its predecessors' segments.
+/// Tests how a new writer recovers its predecessors' segments when it takes over. A string such as "a b" stands for one
+/// edit per word. The closure that `attempt` takes returns whether a request reaches a node.
 @Suite("Recoveries")
 struct Recoveries {
   @Test("With copies of 3, 4 and 5 edits, every majority recovers its longest copy", .graded("HDFS-3077"))
@@ -38,6 +39,7 @@ struct Recoveries {
       try cluster.write("b", by: 1)
 
       cluster.connect(2, to: [2, 3])
+      // The new writer starts a segment at index 3, in epoch 2.
       try cluster.perform(.takeOver, by: 2, expecting: JournalResult.started(3, in: 2).outcome, .segmentRecovery)
       try cluster.expectLog("a b", through: [1, 3], rule: .segmentRecovery)
     }

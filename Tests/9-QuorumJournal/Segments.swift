@@ -6,7 +6,9 @@ import Simulator
 import Testing
 import Vocabulary
 
-/// Tests how one node starts, extends and finalizes its copies.
+/// Tests how one node starts, extends and finalizes its copies of segments. It answers `.outOfSync` to a request that
+/// does not fit its copy. A segment is identified by its first index, and `in:` gives an epoch. A string such as "a b"
+/// stands for one edit per word.
 @Suite("Segments")
 struct Segments {
   @Test("A node appends consecutive batches, ignores duplicates, and refuses a gap", .graded("HDFS-3077"))

@@ -6,7 +6,8 @@ import Simulator
 import Testing
 import Vocabulary
 
-/// Tests one writer.
+/// Tests one writer, from the time that it takes over by obtaining an epoch. A string such as "a b" stands for one edit
+/// per word.
 @Suite("Writing")
 struct Writing {
   @Test(
@@ -15,6 +16,7 @@ struct Writing {
     lab.enforcing(.writerProgress).examine(servers: servers, link: fifoLink) { cluster in
       cluster.addClients()
       try cluster.expectRefusal(of: .write(edits("early")), by: 1)
+      // `started` has the new segment's first index and its epoch.
       try cluster.perform(.takeOver, by: 1, expecting: JournalResult.started(1, in: 1).outcome)
       try cluster.perform(.write(edits("a b")), by: 1, expecting: JournalResult.written(at: 1).outcome)
       try cluster.perform(.write(edits("c")), by: 1, expecting: JournalResult.written(at: 3).outcome)
@@ -24,6 +26,7 @@ struct Writing {
       try cluster.perform(.write(edits("d")), by: 1, expecting: JournalResult.written(at: 4).outcome)
 
       let expected = [segment(1, "a b c", .finalized, in: 1), segment(4, "d", .open, in: 1)]
+      // `hiddenDifference` names a difference that the descriptions of the segments omit.
       let actual = try cluster.segments(of: 1) ?? []
       try require(
         actual == expected, .convention(.nodeReplies),
@@ -96,6 +99,7 @@ struct Writing {
       try cluster.heal()
       try cluster.expectRefusal(of: .write(edits("b")), by: 1)
       try cluster.expectRefusal(of: .roll, by: 1)
+      // C1 can take over again and write.
       try cluster.expectRecovery(by: 1)
     }
   }

@@ -3,7 +3,8 @@ import LabSuite
 import Simulator
 import Vocabulary
 
-/// Helpers for generated cases, which rely on the cluster's checkers to detect violations.
+/// Helpers for scenarios that loop over many cases. They have no assertions of their own, because the cluster checks
+/// the rules after every event.
 extension CheckedCluster {
   /// Runs one case on a copy of the cluster. Only a safety violation is thrown, so an implementation that cannot
   /// complete this case is still tested with the next one.

@@ -21,7 +21,8 @@ package struct MessageReplay<Server: ReplicatedLog> {
   /// The servers whose messages are replayed. They are a majority, and the other two would add no new case.
   private let replayedServers: ServerSet = [1, 2, 3]
   private var history: [MessageType: (first: Envelope, latest: Envelope)] = [:]
-  /// The number of the latest envelope that has been recorded.
+  /// The number of the latest envelope, or sent message, that has been recorded. They are numbered in the order of
+  /// sending.
   private var lastNumber = -1
   /// The only server whose vote requests arrive on time.
   private var candidate: ServerID = 1
@@ -50,6 +51,7 @@ package struct MessageReplay<Server: ReplicatedLog> {
 
   /// Proposes two commands, and lets the leader replicate them.
   package mutating func propose(to leader: ServerID, in cluster: inout CheckedCluster<Server>) throws {
+    // The number of events so far makes the commands differ between calls.
     for _ in 1...2 { try cluster.propose(command(cluster.coverage.events), to: leader) }
     try replay(at: leader, in: &cluster)
     try run(&cluster, for: .milliseconds(60))

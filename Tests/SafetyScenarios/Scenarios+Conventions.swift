@@ -19,7 +19,8 @@ extension Property {
 extension Scenarios where Server: ReplicatedLog {
   /// Enforces conventions under random faults, and while every kind of message arrives late.
   ///
-  /// - Parameter work: makes the servers send the messages of later lessons, as in `oldMessages`.
+  /// - Parameter work: makes the servers send the messages of later lessons. Its `MessageReplay` runs the cluster, and
+  /// keeps delivering old messages again.
   package func earlierConventions(
     _ rules: [Property], settings: Settings = Settings(),
     work: @escaping (inout MessageReplay<Server>, inout CheckedCluster<Server>) throws -> Void = { _, _ in }
@@ -39,7 +40,7 @@ extension Scenarios where Server: ReplicatedLog {
 
   /// Delivers requests again. Each must get a reply, unless stickiness lets its receiver ignore it.
   private func expectReplies(to requests: [Envelope], in cluster: inout CheckedCluster<Server>) throws {
-    // A server from a later lab may be sticky without reporting it.
+    // A server from a later lab may apply leader stickiness without reporting it.
     try cluster.endStickiness()
     for request in requests where !cluster.leads(request.receiver) && cluster.isResponsive(request.receiver) {
       let step = try cluster.deliver(request)

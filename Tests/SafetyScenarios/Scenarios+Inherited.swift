@@ -2,8 +2,9 @@
 //
 // A lab is graded alone, and its server may be written from scratch, so it must be checked for the mistakes of all
 // earlier labs too. The lesson that introduces a rule runs its scripted scenarios for points. Each lab's `Safety` suite
-// repeats them with `Lab.checkingOnlySafety`, together with generated cases. Those suites use no foreign input (see
-// `ScriptedInput`). They provoke such messages from the servers under test instead, as in `everyLateRequest`.
+// repeats them with `Lab.checkingOnlySafety`, together with scenarios that loop over many generated cases. Those suites
+// use no foreign input (see `ScriptedInput`). They provoke such messages from the servers under test instead, as in
+// `everyLateRequest`.
 //
 // Start with the lists below, then read MessageReplay.swift.
 
@@ -93,8 +94,10 @@ extension Scenarios where Server: Reconfigurable {
     jointElection()
     for side in 1...2 { jointCommit(side: side) }
     voterOutsideConfiguration()
+    // The candidate is not in the voter's configuration.
     foreignCandidate()
     removedLeaderQuorum()
+    // A new leader finds an unfinished change in its log.
     inheritedChange()
     overwrittenChange()
     disjointMajorities()

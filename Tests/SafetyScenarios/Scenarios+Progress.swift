@@ -6,7 +6,7 @@ import Vocabulary
 
 /// Scenarios in which a connected majority must keep committing.
 extension Scenarios where Server: ReplicatedLog {
-  /// A command arrives every 2 ms, so a server that waits for a pause never gets one.
+  /// A command arrives every 2 ms, so a server that waits for a gap between commands never gets one.
   package func steadyLoad() {
     lab.titled("Commands are committed under steady load").examine(servers: 3, link: .fifo) { cluster in
       try cluster.commit(command("first"))

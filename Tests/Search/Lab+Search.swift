@@ -1,5 +1,6 @@
-// The Search module holds the presets of `lab search`, with one suite per lesson and one test per preset. They earn no
-// points. A plain `swift test` runs them with a small limit on the number of states.
+// The Search module holds the predefined searches, or presets, of the model checker `lab search`, with one suite per
+// lesson and one test per preset. They earn no points. A plain `swift test` runs them with a small limit on the number
+// of states.
 
 import AuditRules
 import Checkers
@@ -26,13 +27,16 @@ extension Lab {
     let options = SuiteOptions.current
     let replicatesLog = Server.self is any ReplicatedLog.Type
     var bounds = bounds
-    // Plain `swift test` samples the search. The player must repeat all of it, to reach the same finding.
+    // Plain `swift test` runs only the start of the search. An interactive replay (`player`) must repeat all of it, to
+    // reach the same violation.
     let isSample = !EventStream.isEnabled && options.player == nil
     bounds.maxStates = options.maxStates ?? (isSample ? 50_000 : bounds.maxStates)
     bounds.faults = options.maxFaults ?? bounds.faults
     var newCluster = CheckedCluster<Server>(of: servers, voters: voters, settings: settings, seed: 1)
     newCluster.conventions = conventions
     if let audit { newCluster.startAudit(audit) }
+    // Such a search checks only for two leaders in a term and for lost entries, so a leader that commits an entry from
+    // an earlier term (§5.4.2) must not end it.
     if !bounds.checksTransitions { newCluster.tolerateOldTermCommits() }
     EventStream.write(.run(Run(servers: servers, seed: 1)), of: test)
 
@@ -54,7 +58,8 @@ extension Lab {
       if !bounds.checksTransitions { bounds.requests.append(.propose("y")) }
     }
 
-    // If the search has crashed before, it is repeated with a runner that traces each event.
+    // If the search has crashed its process before (`isPostMortem`), it is repeated with a runner that traces each
+    // event.
     let tracer = { [self, newCluster] in
       let trace = streamedTrace(of: Run(servers: servers, seed: 1))
       var runner = ScheduleRunner(newCluster.tracing(trace), requests: schedules.requests)
@@ -67,6 +72,7 @@ extension Lab {
     var result: SearchResult {
       SearchResult(coverage: search.coverage, bounds: bounds, servers: servers, hasScenario: scenario != nil)
     }
+    // The watchdog detects hangs. It allows each part of the search four times its usual limit.
     while OutputCapture.discard({ Watchdog.shared.watch(test, times: 4) { search.advance() } }) {
       EventStream.write(.status(result.progress), of: test)
     }

@@ -4,6 +4,8 @@ import ScheduleSearch
 import Testing
 import Vocabulary
 
+/// The predefined searches of `lab search 1`. Each tries the schedules with at most `faults` faults of one kind,
+/// elections up to `term`, and `timeouts` expirations of the other timers.
 @Suite("Search: lesson 1", Presets())
 struct Search1 {
   private let lab = Lab<ElectingServer>(lesson: 1)

@@ -4,6 +4,9 @@ import ScheduleSearch
 import Testing
 import Vocabulary
 
+/// The predefined searches of `lab search 2`. Each tries the schedules with at most `faults` faults of one kind,
+/// elections up to `term`, and `timeouts` expirations of the other timers. Each of the `requests` reaches a leader at
+/// most once.
 @Suite("Search: lesson 2", Presets())
 struct Search2 {
   private let lab = Lab<ReplicatingServer>(lesson: 2)
@@ -11,6 +14,7 @@ struct Search2 {
   @Test("Committed entries survive lost messages and four elections", .exercise("§5.4.2, Figure 8"))
   func figure8() {
     var bounds = SearchBounds(.loss, faults: 4, term: 4, maxStates: 1_000_000)
+    // Check only for two leaders in a term and for lost entries, so that the search reaches the harm in Figure 8.
     bounds.checksTransitions = false
     lab.search(bounds)
   }

@@ -5,6 +5,9 @@ import ScheduleSearch
 import Testing
 import Vocabulary
 
+/// The predefined searches of `lab search 3`. Each tries the schedules with at most `faults` faults of one kind,
+/// elections up to `term`, and `timeouts` expirations of the other timers. Each of the `requests` reaches a leader at
+/// most once.
 @Suite("Search: lesson 3", Presets())
 struct Search3 {
   private let lab = Lab<Durable<ReplicatingServer>>(lesson: 3)

@@ -6,6 +6,9 @@ import Snapshots
 import Testing
 import Vocabulary
 
+/// The predefined searches of `lab search 4`. Each tries the schedules with at most `faults` faults of one kind,
+/// elections up to `term`, and `timeouts` expirations of the other timers. Each of the `requests` reaches a leader at
+/// most once.
 @Suite("Search: lesson 4", Presets())
 struct Search4 {
   private let lab = Lab<Durable<CompactingServer>>(lesson: 4)

@@ -5,6 +5,9 @@ import ScheduleSearch
 import Testing
 import Vocabulary
 
+/// The predefined searches of `lab search 5`. Each tries the schedules with at most `faults` faults of one kind,
+/// elections up to `term`, and `timeouts` expirations of the other timers. Each of the `requests` reaches a leader at
+/// most once.
 @Suite("Search: lesson 5", Presets())
 struct Search5 {
   private let lab = Lab<ReconfigurableServer>(lesson: 5).auditing([])

@@ -5,6 +5,9 @@ import ScheduleSearch
 import Testing
 import Vocabulary
 
+/// The predefined searches of `lab search 7`. Each tries the schedules with at most `faults` faults of one kind,
+/// elections up to `term`, and `timeouts` expirations of the other timers. With PreVote, an election timeout need not
+/// change the term, so `elections` limits their number. Each of the `requests` reaches a leader at most once.
 @Suite("Search: lesson 7", Presets())
 struct Search7 {
   private let lab = Lab<AvailableServer>(lesson: 7).auditing(.availability)

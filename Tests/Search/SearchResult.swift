@@ -2,7 +2,7 @@ import Checkers
 import ScheduleSearch
 import Simulator
 
-/// Describes and judges what a search has covered.
+/// Describes which schedules a search has covered, and checks that they are enough for a verdict.
 struct SearchResult {
   let coverage: SearchCoverage
   let bounds: SearchBounds
@@ -16,7 +16,7 @@ struct SearchResult {
   /// The description of a search that found a violation.
   var findingSummary: String { "Found a violation within \(states). \(limits)" }
 
-  /// The description of a search without a finding.
+  /// The description of a search that found no violation.
   var coverageSummary: String {
     let complete = coverage.faults.map { "every schedule with \($0 == 0 ? "" : "at most ")\(faults($0))" }
     return "Covered \(complete ?? "only some schedules") (\(states)).\(cutOffNote) \(limits)"
@@ -34,7 +34,7 @@ struct SearchResult {
     return " Cut off by the limit on \(limit) among the schedules with \(faults(currentFaultCount))."
   }
 
-  /// Throws if a search without a finding proves nothing.
+  /// Throws if a search that found no violation proves nothing.
   func requireConclusive(expectsCommit: Bool) throws {
     try require(
       !coverage.hasContradiction, .progress(.determinism),
@@ -53,7 +53,7 @@ struct SearchResult {
       "Expected some schedule to commit an entry, but none did.")
   }
 
-  /// The number of faults in the schedules that are being explored.
+  /// The number of faults in the schedules that are being explored. All those with up to `coverage.faults` are done.
   private var currentFaultCount: Int { coverage.faults.map { $0 + 1 } ?? 0 }
 
   private var states: String { "\(withSeparators(coverage.states)) state\(coverage.states == 1 ? "" : "s")" }

@@ -7,7 +7,8 @@ import Membership
 import Vocabulary
 
 /// Checks every short sequence of calls to this lesson's components against the expected results in `Tables`. A `step`
-/// changes the state, a `call` also returns a result, and a `query` reads the state after each sequence.
+/// changes the state, a `call` also returns a result, and a `query` reads the state after each sequence. `depth` is the
+/// maximum length of a sequence.
 enum ExhaustiveChecks {
   /// The state of a server that may start PreVote rounds.
   private struct Server: Hashable {
@@ -22,9 +23,11 @@ enum ExhaustiveChecks {
     var check = ExhaustiveCheck(depth: 4, from: [("S1 is in term 3, and its log ends at \(last)", Server())])
     check.query("supporters") { $0.candidacy.supporters }
     check.query("hasSucceeded(in: {S1, S2, S3})") { $0.candidacy.hasSucceeded($0.election, in: voters([1, 2, 3])) }
+    // A term is contested if this server has refused a candidate in it because of the candidate's log.
     check.query("isContested") { $0.candidacy.isContested($0.election) }
     check.step("election.observe(4)") { server, _ in server.election.observe(4) }
     check.step("election.follow(S2)") { server, _ in _ = server.election.follow(2, in: server.election.term) }
+    // `ask` starts a PreVote round. These configurations have a learner, lack S1, and are joint.
     for configuration in Configuration.samples.dropFirst(2).prefix(3) {
       check.call("ask(in: \(configuration))", if: { $0.rounds.count < 2 }) { server, _ in
         var effects = Effects()
@@ -57,6 +60,7 @@ enum ExhaustiveChecks {
 
   static func quorumCheck() throws {
     var check = ExhaustiveCheck(depth: 6, from: [("The first period begins", QuorumCheck())])
+    // The followers that have replied in this CheckQuorum period, and in this or the previous one.
     check.query("active") { $0.active }
     check.query("recentlyActive") { $0.recentlyActive }
     for id: ServerID in [2, 3] {

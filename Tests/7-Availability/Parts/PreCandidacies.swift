@@ -5,7 +5,8 @@ import LeaderElection
 import Testing
 import Vocabulary
 
-/// Component tests for `PreCandidacy` (thesis §9.6), whose `ask` starts a PreVote round.
+/// Component tests for `PreCandidacy` (thesis §9.6), whose `ask` starts a PreVote round. A pre-candidate is a server in
+/// such a round, and its supporters are itself and the servers that have granted its PreVote.
 @Suite("Pre-candidacy")
 struct PreCandidacies {
   private let threeVoters = Configuration(voters: [1, 2, 3])

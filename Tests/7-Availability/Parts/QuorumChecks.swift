@@ -4,7 +4,7 @@ import LabSuite
 import Testing
 import Vocabulary
 
-/// Component tests for `QuorumCheck` (thesis §6.2).
+/// Component tests for `QuorumCheck` (thesis §6.2). A follower is active if it has replied in the current period.
 @Suite("CheckQuorum periods")
 struct QuorumChecks {
   /// Returns a period in which `active` have replied to the leader, S1.

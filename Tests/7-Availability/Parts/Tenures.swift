@@ -25,6 +25,7 @@ struct Tenures {
     return tenure
   }
 
+  /// CheckQuorum counts the active followers, which have replied in the current period.
   @Test("Only a reply from the leader's own term marks a follower as active", .graded("Thesis §6.2"))
   func replies() {
     lab.inspect {
@@ -162,6 +163,7 @@ struct Tenures {
         (2, nil, .add(4), nil),
         (2, nil, .add(2), .alreadyMember(2)),
         (2, nil, .add(7), nil),
+        // The leader has not committed an entry from its own term yet.
         (1, nil, .setLearners([8]), .tooEarly),
         (2, nil, .setLearners([8]), nil),
         (2, nil, .setLearners([]), nil),

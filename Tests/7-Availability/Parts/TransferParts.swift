@@ -5,7 +5,8 @@ import LogReplication
 import Testing
 import Vocabulary
 
-/// Component tests for `LeadershipTransfer` (thesis §3.10).
+/// Component tests for `LeadershipTransfer` (thesis §3.10). A transfer election is the one that the target starts when
+/// it receives TimeoutNow.
 @Suite("Leadership transfer components")
 struct TransferParts {
   private let log = Log(entries([1, 1, 2, 2, 2]), commitIndex: 3)
@@ -38,6 +39,7 @@ struct TransferParts {
   @Test("The successor is the first candidate with the highest match index", .graded("Thesis §3.10"))
   func successor() {
     lab.inspect {
+      // The candidates are the servers that the leader may choose from, and are not in an election.
       let cases: [(ServerSet, ServerID?)] = [
         ([2, 3, 4, 5], 3), ([2, 4, 5], 4), ([2, 5], 2), ([5], 5), ([6], nil), ([], nil),
       ]

@@ -18,6 +18,7 @@ struct Detours {
     init(_ consistency: ReadConsistency = .linearizable) {
       client = ReadingClient(of: [1, 2, 3], consistency: consistency)
       call(put("old"))
+      // Request 1 opens the session, whose ID is 7, and request 2 is the write.
       respond(.opened(7), to: 1, from: 1)
       respond(.done([]), to: 2, from: 1)
       sent = []

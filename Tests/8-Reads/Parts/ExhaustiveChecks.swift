@@ -4,7 +4,8 @@ import Reads
 import Vocabulary
 
 /// Checks every short sequence of calls to this lesson's components against the expected results in `Tables`. A `step`
-/// changes the state, a `call` also returns a result, and a `query` reads the state after each sequence.
+/// changes the state, a `call` also returns a result, and a `query` reads the state after each sequence. `depth` is the
+/// maximum length of a sequence.
 enum ExhaustiveChecks {
   private static let reads = [(1, 1), (1, 2), (2, 1)].map { ReadID(client: ClientID($0), number: $1) }
   /// A result that contains one of these names unexpectedly is unsafe, because it releases a read too early.
@@ -14,6 +15,7 @@ enum ExhaustiveChecks {
     var check = ExhaustiveCheck(depth: 7, from: [("S1 leads term 2", ReadRounds(by: 1, in: 2))])
     check.query("reads") { $0.reads.map(\.id) }
     for read in reads.prefix(2) { check.step("add(\(read))") { rounds, _ in rounds.add(PendingRead(read, at: 1)) } }
+    // `begin` starts a confirmation round, `ask` sends its requests, and `end` returns the reads that it has confirmed.
     check.call("begin()") { rounds, _ in rounds.begin() }
     let replies: [(ServerID, Term, RequestNumber)] = [(2, 2, 1), (3, 2, 1), (2, 2, 2), (3, 1, 1), (3, 3, 1)]
     for (id, term, round) in replies {
@@ -55,6 +57,7 @@ enum ExhaustiveChecks {
         }
       }
     }
+    // Consecutive leases overlap, so they alternate between two timers.
     for timer: Timer in [.firstLease, .secondLease] {
       check.step("timerFired(\(timer))") { leader, _ in leader.lease.timerFired(timer) }
     }
@@ -62,6 +65,7 @@ enum ExhaustiveChecks {
     try check.run(on: "LeaderLease", against: .lease, for: .lease)
   }
 
+  /// `ForwardedReads` holds the reads for which a follower asks the leader for a read index.
   static func forwardedReads() throws {
     var check = ExhaustiveCheck(depth: 6, from: [("No read is waiting", ForwardedReads())])
     check.query("the reads that removeAll() returns") { forwarded in

@@ -4,10 +4,12 @@ import Reads
 import Testing
 import Vocabulary
 
-/// Component tests for `ForwardedReads` (thesis §6.4), whose `ask` sends ReadIndex for the reads that have no index
-/// yet.
+/// Component tests for `ForwardedReads` (thesis §6.4), which holds a follower's reads until it has applied the log up
+/// to their read index, the leader's commit index. Its `ask` sends ReadIndex to the leader for the reads that have no
+/// index yet.
 @Suite("Forwarded reads")
 struct ForwardedParts {
+  /// Returns a read that C1 has sent to S2. Its command, `[1]`, does not matter.
   private func read(_ number: UInt64) -> PendingRead { PendingRead(ReadID(client: 1, number: number), at: 2, [1]) }
 
   private func reply(_ number: UInt64, index: Index) -> ReadIndex.Reply {

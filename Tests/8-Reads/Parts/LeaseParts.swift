@@ -9,7 +9,7 @@ import Vocabulary
 struct LeaseParts {
   private let threeVoters = Configuration(voters: [1, 2, 3])
 
-  /// Starts a lease with the request numbered `first`, checks its duration, and returns its timer.
+  /// Starts a lease with the heartbeat whose request number is `first`, checks its duration, and returns its timer.
   private func beginLease(_ lease: inout LeaderLease, with first: RequestNumber, _ settings: Settings) throws -> Timer {
     var effects = Effects()
     lease.begin(with: first, into: &effects)

@@ -4,8 +4,8 @@ import Reads
 import Testing
 import Vocabulary
 
-/// Component tests for `ReadRounds` and `LeaderReads` (thesis §6.4). `ReadRounds.ask` sends ConfirmLeadership to the
-/// voters that have not confirmed the current round.
+/// Component tests for `ReadRounds`, which runs a leader's confirmation rounds, and for `LeaderReads` (thesis §6.4).
+/// `ReadRounds.ask` sends ConfirmLeadership to the voters that have not confirmed the current round.
 @Suite("Rounds")
 struct Rounds {
   private let threeVoters = Configuration(voters: [1, 2, 3])
@@ -187,6 +187,7 @@ struct Rounds {
   @Test("A leader's commit index is up-to-date once its own first entry is committed", .graded("etcd #7331"))
   func ownEntry() {
     lab.inspect {
+      // `knowsCommitted` returns whether a commit index covers everything that earlier leaders have committed.
       let reads = LeaderReads(by: 1, in: 3, first: 8, Settings())
       let cases: [(Index, Bool)] = [(0, false), (6, false), (7, false), (8, true), (9, true)]
       for (commitIndex, expected) in tracked(cases) {

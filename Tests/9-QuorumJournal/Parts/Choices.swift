@@ -5,7 +5,8 @@ import QuorumJournal
 import Testing
 import Vocabulary
 
-/// Component tests for choosing among copies of a segment, and for assembling a reader's journal from them.
+/// Component tests for choosing among copies of a segment, and for assembling a reader's journal from them. `segment(1,
+/// "a b", .open, in: 2)` is a copy from epoch 2 that starts at index 1 and has the edits a and b.
 @Suite("Choices")
 struct Choices {
   private func expect(_ better: Segment, beats worse: Segment) throws {

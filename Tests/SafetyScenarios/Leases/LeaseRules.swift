@@ -10,7 +10,7 @@ import Vocabulary
 /// 2. A reply other than a refusal has no higher number than a request that its sender has received in that term.
 /// 3. A leader that remains one sends TimeoutNow only in a term in which it has accepted a transfer, unless it is no
 ///    longer a voter.
-/// 4. A transfer election follows a TimeoutNow from the term just before it.
+/// 4. A transfer election, whose vote requests bypass stickiness, follows a TimeoutNow from the term just before it.
 package struct LeaseRules: Auditor {
   /// What a server has done in its current term.
   private struct TermHistory {
@@ -28,9 +28,11 @@ package struct LeaseRules: Auditor {
 
   package init() {}
 
+  /// Does nothing, because none of these rules is a convention.
   package func enforce(_ conventions: Conventions) {}
 
   package mutating func check(_ step: Step, _ reply: Step.Reply?, logs: LogRules, in world: World) throws(Violation) {
+    // `after` is the server's state after the event.
     guard let server = step.after else { return }
     let serverIndex = step.server.number
     if histories[serverIndex].term != server.term { histories[serverIndex] = TermHistory(term: server.term) }

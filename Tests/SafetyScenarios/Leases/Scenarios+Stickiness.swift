@@ -5,7 +5,7 @@ import Testing
 import Vocabulary
 
 /// Generated cases for the promise behind a lease: a follower that acknowledges a request helps elect no other leader
-/// for the minimum election timeout, 150 ms. The script acts as S1, the leader of term 3, and as its rival S3.
+/// for the minimum election timeout, 150 ms. The test acts as S1, the leader of term 3, and as its rival S3.
 extension Scenarios where Server: LeadershipTransferring {
   private typealias Script = (inout CheckedCluster<Server>) throws -> Void
 
@@ -21,6 +21,7 @@ extension Scenarios where Server: LeadershipTransferring {
   ) {
     lab.examine(servers: 3, absent: [1, 3], settings: settings) { cluster in
       guard try applies(cluster) else { return }
+      // Also check, after every event, the other rules on which leases depend.
       cluster.auditors.append(LeaseRules())
       for prepare in initialStates {
         try cluster.checkSafetyOnCopy { cluster in

@@ -3,7 +3,7 @@ import LabSuite
 import Simulator
 import Vocabulary
 
-/// Settings that select the single-server method.
+/// Settings that add or remove one server at a time, without joint consensus (thesis §4.1).
 package let singleServerChanges = Settings(membership: MembershipSettings(method: .singleServer))
 
 /// Settings that make servers compact their logs every few entries.
@@ -13,7 +13,7 @@ package let compacting = Settings(snapshots: SnapshotSettings(interval: 150, chu
 package let oneEntryInFlight = Settings(
   replication: ReplicationSettings(batch: ReplicationSettings.Batch(entries: 1), window: 1))
 
-/// Returns a configuration with a single group of voters.
+/// Returns a configuration with these voters, which is not joint.
 package func voters(_ voters: ServerSet) -> Configuration { Configuration(voters: voters) }
 
 /// Returns the joint configuration C_old,new.
@@ -21,6 +21,7 @@ package func joint(_ old: ServerSet, _ new: ServerSet) -> Configuration { Config
 
 /// Checks the answer to a membership change request. `context` is the first sentence of the failure message.
 package func expectAnswer(_ actual: ChangeAnswer?, _ expected: ChangeAnswer, _ context: String) throws {
+  // `.tooEarly` means that the leader has not committed an entry from its own term.
   let mustWait = expected == .refused(.tooEarly) || expected == .refused(.anotherChange)
   let rule: Property = mustWait && actual == .accepted ? .oneChange : .changesComplete
   try require(

@@ -12,6 +12,7 @@ extension Scenarios where Server: Reconfigurable {
       ([1, 2, 3], [1, 4, 5]), ([1, 2, 3], [3, 4, 5]), ([3, 4, 5], [1, 2, 3, 4]),
     ]
     for (old, new) in changes {
+      // S1 is elected and commits with these configurations in its log, while replies arrive in several orders.
       everyQuorum(in: [voters(old), joint(old, new)])
       everyQuorum(in: [voters(old), joint(old, new), voters(new)])
     }
@@ -68,7 +69,8 @@ extension CheckedCluster where Server: Reconfigurable {
     }
   }
 
-  /// S1 is deposed while it adds S4, and is elected again after S2 has changed the voters. Its plan is then outdated.
+  /// S1 is deposed while it adds S4, and is elected again after S2 has changed the voters. The configuration that it
+  /// was going to append is then outdated.
   fileprivate mutating func interruptCatchUp() throws {
     try beginChange(.add(4), at: 1)
     dropAll()

@@ -98,7 +98,7 @@ extension Scenarios where Server: Reconfigurable {
     }
   }
 
-  /// A server can vote for a candidate that is not in its configuration.
+  /// A server can vote for a candidate that is foreign to it: one that is not in its configuration.
   package func foreignCandidate() {
     lab.examine(servers: 4, voters: [1, 2, 3], absent: [1, 3, 4], link: .fifo) { cluster in
       let log = [Entry(term: 1, .configuration(voters([1, 2, 3]))), Entry(term: 1, .command([1]))]

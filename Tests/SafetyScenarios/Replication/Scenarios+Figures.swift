@@ -32,6 +32,7 @@ extension Scenarios where Server: ReplicatedLog {
 
       try cluster.startTerm(of: 1, with: [3])
       cluster.drop(.requestVote)
+      // `replicate` returns the number of conflict replies.
       let conflicts = try cluster.replicate(from: 1, to: [2])
       try require(
         cluster.log(2) == cluster.log(1), .progress(.replication),

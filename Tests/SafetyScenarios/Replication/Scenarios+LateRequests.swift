@@ -6,7 +6,7 @@ import Vocabulary
 
 /// Generated cases in which a follower gets every kind of request that its own leader sends.
 ///
-/// Leaders differ in what they send, so these cases write no message. They make the leader send unusual ones
+/// Leaders differ in what they send, so these cases do not make up any message. They make the leader send unusual ones
 /// by means of a follower that lags or conflicts, small batches, and lost or duplicated replies.
 extension Scenarios where Server: ReplicatedLog {
   /// S1 repairs S2's log. At each stage, any earlier request can arrive late, and any later one early.
@@ -183,7 +183,7 @@ extension CheckedCluster where Server: ReplicatedLog {
 }
 
 extension Message {
-  /// A leader's request with the number zero, or nil for any other message.
+  /// A leader's request with its request number set to zero, or nil for any other message.
   fileprivate var withoutNumber: Message? {
     switch self {
     case .appendEntries(let request):

@@ -41,7 +41,7 @@ extension Scenarios where Server: ReplicatedLog {
     let appendRequest = Message.appendEntries(
       AppendEntries(term: 3, previous: at(2, 2), entries: [Entry(term: 3, .noop)], commitIndex: 1))
     // What S2 may have received from S1 in term 3: a vote request, an entry, or both.
-    let histories = earlierVoteRequests.flatMap { [[$0], [$0, appendRequest]] } + [[appendRequest]]
+    let earlierInputs = earlierVoteRequests.flatMap { [[$0], [$0, appendRequest]] } + [[appendRequest]]
     let lastPositions = [.origin, at(1, 3), at(2, 1), at(2, 2), at(2, 3)]
     let requests = ([2, 3, 4] as [Term]).flatMap { term in
       lastPositions.filter { $0.term < term }.map { RequestVote(term: term, last: $0) }
@@ -50,16 +50,16 @@ extension Scenarios where Server: ReplicatedLog {
 
     lab.examine(servers: 3, absent: [1, 2, 3]) { cluster in
       func injectEachRequest(_ cluster: inout CheckedCluster<Server>) throws {
-        for isSticky in [true, false] {
-          if !isSticky { try cluster.endStickiness() }
+        for keepsStickiness in [true, false] {
+          if !keepsStickiness { try cluster.endStickiness() }
           for message in messages { try cluster.checkSafetyOnCopy { try $0.inject(message, from: 3, to: 2) } }
         }
       }
 
       try cluster.start(2, holding: [2, 2])
-      for history in histories {
+      for earlierMessages in earlierInputs {
         try cluster.checkSafetyOnCopy { cluster in
-          for message in history { try cluster.inject(message, from: 1, to: 2) }
+          for message in earlierMessages { try cluster.inject(message, from: 1, to: 2) }
           try injectEachRequest(&cluster)
         }
       }

@@ -4,7 +4,7 @@ import Simulator
 import Testing
 import Vocabulary
 
-/// Lesson 2's scenarios for a follower. The script acts as the leader, S1.
+/// Lesson 2's scenarios for a follower. The test acts as the leader, S1.
 extension Scenarios where Server: ReplicatedLog {
   /// Runs a scenario against follower S2, which starts in `term` with entries from the given terms.
   package func examineFollower(

@@ -6,7 +6,7 @@ import Vocabulary
 /// Settings with no automatic snapshots and a chunk size of 16 bytes.
 package let manualSnapshots = Settings(snapshots: SnapshotSettings(interval: nil, chunkSize: 16))
 
-/// Settings that request a snapshot every few entries.
+/// Settings that request a snapshot after every 150 bytes of log, which is a few entries.
 package let frequentSnapshots = Settings(snapshots: SnapshotSettings(interval: 150, chunkSize: 16))
 
 /// Returns snapshot metadata for the cluster {S1, S2, S3}.

@@ -30,7 +30,7 @@ extension Scenarios where Server: CompactedLog {
       guard var server = cluster.simulation.server(1) else { return }
       if cases.contains(where: { $0.index > 4 }) { useForeignInput("a snapshot of uncommitted entries") }
 
-      // A server that has already taken a snapshot on its own ignores the settings, but is not unsafe.
+      // The settings disable automatic snapshots. A server that has taken one anyway is not unsafe.
       let initialSnapshot = server.persistent.snapshot
       for (index, expected, base) in cases {
         let (answer, _) = server.compact(through: index, [UInt8(index.intValue)])

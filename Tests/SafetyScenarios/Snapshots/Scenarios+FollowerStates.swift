@@ -29,7 +29,7 @@ private struct TestLogs {
     return prefixes + divergent
   }
 
-  /// Returns the leader's request with the entry at this offset.
+  /// Returns the leader's AppendEntries with the entry `leader[offset]`.
   func request(_ offset: Int, committed: Int) -> Message {
     let previous = at(leader[offset - 1].term, Index(UInt64(offset)))
     let commitIndex = Index(UInt64(min(committed, offset + 1)))
@@ -38,7 +38,7 @@ private struct TestLogs {
   }
 }
 
-/// Generated cases for a follower, S2. The script acts as the leader, S1, and uses S3 to produce its snapshots.
+/// Generated cases for a follower, S2. The test acts as the leader, S1, and uses S3 to produce its snapshots.
 extension Scenarios where Server: CompactedLog {
   /// Every snapshot and request arrives twice at a follower whose log is short, long or conflicting, compacted or not,
   /// and which may have just restarted.

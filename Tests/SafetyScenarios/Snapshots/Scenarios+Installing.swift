@@ -4,7 +4,7 @@ import Simulator
 import Testing
 import Vocabulary
 
-/// Lesson 4's scenarios for a follower that receives a snapshot. The script acts as the leader, S1, and uses S3 to
+/// Lesson 4's scenarios for a follower that receives a snapshot. The test acts as the leader, S1, and uses S3 to
 /// produce a snapshot through 1.5. It sends that in one message, or in three chunks if the scenario is about chunks.
 extension Scenarios where Server: CompactedLog {
   /// Runs a scenario in which S2's log has entries with `terms` and the commit index `committed`. The scenario also

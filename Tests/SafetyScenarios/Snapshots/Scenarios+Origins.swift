@@ -17,7 +17,8 @@ extension Scenarios where Server: CompactedLog {
   /// S2 gets its state from every sequence of two origins within one term, and then uses it in every role. S1 is the
   /// first leader, and S5 misses everything until then.
   ///
-  /// - Parameter work: makes a leader append entries. S6 is not a member, but it may be added.
+  /// - Parameter work: makes a leader append entries. The spare servers, from S6 on, are not members, but it may add
+  /// them.
   package func everyOrigin(
     spareServers: Int = 0,
     work: @escaping (inout CheckedCluster<Server>, _ leader: ServerID) throws -> Void = { _, _ in }
@@ -70,7 +71,8 @@ extension CheckedCluster where Server: CompactedLog {
   /// Has a leader commit more entries, which the absent servers miss.
   fileprivate mutating func commitMore(at leader: ServerID, without absent: ServerSet, _ work: AppendWork) throws {
     try work(&self, leader)
-    // The command is four times as large as a snapshot, so that compaction does not wait for a follower.
+    // The command is four times as large as a snapshot, which is the log size at which a leader stops postponing
+    // compaction for a lagging follower.
     try accept(command("c\(coverage.events)", size: 160), by: leader)
     let followers = servers.subtracting(absent).subtracting([leader])
     try replicate(from: leader, to: followers, expecting: "the followers to commit \(leader)'s log") { cluster in

@@ -61,9 +61,10 @@ extension Scenarios where Server: CompactedLog {
     }
   }
 
-  /// A transfer completes even if the leader takes newer snapshots.
+  /// A snapshot transfer completes even if the leader takes newer snapshots.
   package func compactionDuringTransfer() {
-    // Each command is four times as large as the snapshot, so compaction never waits for the follower.
+    // Each command is four times as large as the snapshot, which is the log size at which the leader stops postponing
+    // compaction for the follower.
     let settings = Settings(snapshots: SnapshotSettings(interval: nil, chunkSize: 16, maxLogSize: 0))
     lab.examine(servers: 3, seeds: 3, settings: settings, link: .fifo, covering: .installedSnapshot) { cluster in
       let leader = try cluster.awaitLeader()

@@ -6,15 +6,16 @@ import Vocabulary
 
 /// Generated cases in which a follower, S2, gets chunks of two different snapshots from the servers under test.
 extension Scenarios where Server: CompactedLog {
-  /// Something that ends S1's transfer to S2. It returns the leader that sends the next snapshot.
+  /// Something that ends S1's snapshot transfer to S2. It returns the leader that sends the next snapshot.
   package typealias Interruption = (inout CheckedCluster<Server>) throws -> ServerID
 
-  /// Runs `everyLateRequest` with logs that may be compacted.
+  /// Delivers a leader's requests to a follower late or early, with logs that may be compacted.
   package func everyLateRequestAfterCompaction() { everyLateRequest(compacting: { try $0.compact($1) }) }
 
   /// S1's transfer stops before any chunk, in one of several ways. Its chunks can arrive during the next transfer.
   package func everyInterruptedTransfer(also extraInterruptions: [Interruption] = []) {
-    // Compaction does not wait once the log has 160 bytes, which is four times the snapshot's size.
+    // A leader stops postponing compaction for a follower once its log has 160 bytes, which is four times the
+    // snapshot's size.
     let settings = Settings(snapshots: SnapshotSettings(interval: nil, chunkSize: 16, maxLogSize: 0))
     lab.examine(servers: 3, settings: settings, link: .fifo) { cluster in
       try cluster.startTerm(of: 1, with: [3])
