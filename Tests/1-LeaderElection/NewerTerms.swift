@@ -24,7 +24,7 @@ struct NewerTerms {
   }
 
   /// Checks that the server also handles the message normally after adopting its term. A step's `vote` is the
-  /// RequestVote reply that the server sent, and its `answer` is the AppendEntries reply.
+  /// RequestVote reply that the server sent.
   private func expectReply(in step: Step, to kind: Message.Kind) throws {
     if kind == .requestVote {
       try require(
@@ -248,7 +248,7 @@ struct NewerTerms {
 
 extension CheckedCluster {
   /// Whether the leader S1 ignored a vote request because of leader stickiness (§6), which servers have from lab 5 on.
-  /// If a server does not report its stickiness, this checks whether a heartbeat makes a follower arm that timer.
+  /// If a server does not report `isSticky`, this checks whether a heartbeat makes a follower arm its stickiness timer.
   fileprivate func isIgnoredByStickyLeader(_ step: Step) throws -> Bool {
     guard leads(1), step.sent.isEmpty else { return false }
     if simulation.server(1)?.membership?.isSticky == true { return true }

@@ -22,8 +22,8 @@ struct Restarts {
   @Test(
     "After all servers crash, the next leader has a higher term", .graded("§5.2"), arguments: [1, 3, 5])
   func all(servers: Int) {
-    // A design that does not support a single voter is excused here, because another test covers that case. Seed 3 is
-    // always among the seeds.
+    // A design that does not support a single voter is excused here, because another test covers that case. Seed 3 runs
+    // whatever the seed base is.
     lab.allowingSingleVoterStall.alwaysRunning(seeds: 3).examine(servers: servers, seeds: 5, covering: .crash, .restart)
     {
       cluster in

@@ -66,7 +66,6 @@ struct Timers {
         S1 is in term 2. Expected a heartbeat from term 1 to leave its election timer unchanged, but the timer \
         restarted.
         """)
-      // A step's `answer` is the AppendEntries reply that the server sent.
       try cluster.conventions.require(
         staleStep.appendEntriesReply?.outcome == .refused, .convention(.staleTerm),
         "Expected S1, which is in term 2, to refuse a heartbeat from term 1, but it sent no refusal.")
@@ -105,7 +104,7 @@ struct Timers {
 
   @Test("The election timer is always armed with the full configured range", .graded("§5.2"))
   func range() {
-    // The checker compares the range with the settings every time the election timer is armed.
+    // The harness compares the range with the settings every time the election timer is armed.
     let settings = Settings(election: ElectionSettings(timeout: .milliseconds(200) ... .milliseconds(350)))
     lab.enforcing(.electionTimer).examine(
       servers: 3, absent: [2, 3], settings: settings, covering: .electedLeader, .restart

@@ -132,7 +132,6 @@ struct Agreement {
         """
       )
 
-      // `recover` heals all faults, commits a command, and checks that all logs converge.
       try cluster.healAndExpectConvergence()
     }
   }
@@ -275,6 +274,7 @@ struct Agreement {
     guard servers == 5 else { return }
     // The reply that completes a majority for index 2 acknowledges a later index.
     lab.examine(servers: 5, link: .fifo) { cluster in
+      // S1 wins term 1 and appends its no-op at index 1.
       try cluster.startTerm(of: 1, with: [2, 3])
       try cluster.accept(command("a"), by: 1)
       try cluster.replicate(from: 1, to: [2])

@@ -25,7 +25,6 @@ struct BadNetworks {
         if let leader = cluster.leader { _ = try cluster.propose(command(number), to: leader) }
         try cluster.run(for: .milliseconds(50))
       }
-      // `recover` heals all faults, commits a command, and checks that all logs converge.
       try cluster.healAndExpectConvergence()
     }
   }

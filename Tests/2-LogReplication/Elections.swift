@@ -44,7 +44,6 @@ struct Elections {
       let connected = cluster.servers.subtracting([newLeader])
       if connected.count > servers / 2 { try cluster.commit(command("later"), by: connected) }
 
-      // `recover` heals all faults, commits a command, and checks that all logs converge.
       try cluster.healAndExpectConvergence()
       let wronglyCommitted = cluster.committed.filter { $0.content == .command(command("lost 1")) }
       try require(
@@ -66,7 +65,7 @@ struct Elections {
         let leader = try cluster.awaitLeader()
         try cluster.accept(command("uncommitted \(round)"), by: leader)
         try cluster.crash(leader)
-        // The checker compares the new leader's log with every committed entry.
+        // The harness compares the new leader's log with every committed entry.
         try cluster.awaitLeader()
         try cluster.start(leader)
         try cluster.run(for: .milliseconds(300))

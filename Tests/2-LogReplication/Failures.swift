@@ -48,7 +48,6 @@ struct Failures {
       cluster.isolate(follower)
       for number in 1...20 { try cluster.commit(command(number), by: cluster.servers.subtracting([follower])) }
       try cluster.run(for: .seconds(1))
-      // `recover` heals all faults, commits a command, and checks that all logs converge.
       try cluster.healAndExpectConvergence()
     }
   }

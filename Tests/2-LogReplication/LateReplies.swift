@@ -38,10 +38,11 @@ struct LateReplies {
         }
         return true
       }
-      // A design that causes no conflict here skips the rest of the test.
+      // A student's design that causes no conflict here skips the rest of the test.
       guard try cluster.reached(!conflicts.isEmpty, "S2 to report a conflict") else { return }
       try cluster.replicate(from: 1, to: [2])
 
+      // A follower's progress is the leader's matchIndex and nextIndex for it.
       let oldProgress = cluster.progress(of: 2, at: 1)
       for conflict in conflicts { try cluster.deliver(conflict) }
       let newProgress = cluster.progress(of: 2, at: 1)

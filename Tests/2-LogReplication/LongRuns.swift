@@ -31,7 +31,6 @@ struct LongRuns {
         number += 1
         try proposeTwice(number, in: &cluster)
       }
-      // `recover` heals all faults, commits a command, and checks that all logs converge.
       try cluster.healAndExpectConvergence()
     }
   }

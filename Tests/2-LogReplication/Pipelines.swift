@@ -5,8 +5,7 @@ import Simulator
 import Testing
 import Vocabulary
 
-/// Tests how efficiently a leader replicates (thesis §10.2.2). The window is the maximum number of requests with
-/// entries that can be in flight to one follower.
+/// Tests how efficiently a leader replicates (thesis §10.2.2).
 ///
 /// LogReplicationLab.swift explains the test harness and the categories of failures.
 @Suite("Pipelining and batching")
@@ -170,6 +169,7 @@ struct Pipelines {
 
   @Test("An idle leader sends only heartbeats, and lab 1's conventions still hold", .graded("§5.2"), arguments: [3, 5])
   func idle(servers: Int) {
+    // Check lab 1's conventions once, under random faults and with late messages.
     if servers == 3 { scenarios.earlierConventions(Property.electionRules) }
     lab.examine(servers: servers, seeds: 3, covering: .electedLeader) { cluster in
       try cluster.commit(command("a"))

@@ -26,7 +26,7 @@ struct Receiver {
         (at(4, 9), at(3, 6)), (at(2, 9), at(2, 4)), (at(2, 6), at(2, 4)), (at(1, 5), at(1, 2)),
       ]
       for (previous, expected) in cases {
-        // Send a heartbeat from term 4. The step's `answer` is S2's reply.
+        // Send a heartbeat from term 4.
         let step = try cluster.inject(cluster.appendRequest([], after: previous, term: 4), from: 1, to: 2)
         guard case .conflict(_, let hint)? = step.appendEntriesReply?.outcome else {
           throw Violation(

@@ -5,8 +5,7 @@ import Simulator
 import Testing
 import Vocabulary
 
-/// Tests how a leader repairs a follower's log that is behind or has diverged. A conflict is a follower's reply when
-/// its log lacks the request's previous position.
+/// Tests how a leader repairs a follower's log that is behind or has diverged.
 ///
 /// LogReplicationLab.swift explains the test harness and the categories of failures.
 @Suite("Log repair")

@@ -15,6 +15,7 @@ struct Safety {
   func quorums() {
     scenarios.everyVoteRequest()
     scenarios.everyClusterSize()
+    // The leader's entries from an earlier term are ones that it created, received, or recovered after a restart.
     scenarios.everyOriginOfOldEntries()
   }
 

@@ -45,7 +45,6 @@ struct Crashes {
           try copy.start(victim)
           copy.world { $0.crash(victim, afterEffects: effectCount) }
           try runScenario(&copy)
-          // `recover` heals all faults, commits a command, and checks that all logs converge.
           try copy.healAndExpectConvergence()
           // The harness checks `covering` on the original cluster, so pass it the copy's event counts.
           cluster.simulation.world.coverage = copy.coverage
@@ -56,7 +55,7 @@ struct Crashes {
 
   @Test("Servers recover when a crash loses or tears unsynced writes", .graded("Figure 2"), arguments: [1, 3])
   func disks(servers: Int) {
-    // Seed 16 is always among the seeds.
+    // Seed 16 runs whatever the seed base is.
     lab.alwaysRunning(seeds: 16).examine(servers: servers, seeds: 30, covering: .crash, .restart) { cluster in
       for id in cluster.servers {
         let tearsWrites = id.number % 2 == 0
@@ -87,14 +86,14 @@ struct Crashes {
     lab.examine(servers: voters.count, absent: voters) { _ in
       var files: Files = [:]
       for term: Term in [1, 2] {
-        let firstRun = try startAndSave(term: term, from: files, voters: voters)
+        let firstSave = try startAndSave(term: term, from: files, voters: voters)
         // S1 crashes at each point of saving `term`, restarts, and crashes again at each point of saving term 5.
-        for crashState in try crashStates(of: firstRun.effects, on: files, endsInZeros: endsInZeros) {
-          let secondRun = try startAndSave(term: 5, from: crashState, voters: voters)
-          for secondCrashState in try crashStates(of: secondRun.effects, on: crashState, endsInZeros: endsInZeros) {
+        for crashState in try crashStates(of: firstSave.effects, on: files, endsInZeros: endsInZeros) {
+          let secondSave = try startAndSave(term: 5, from: crashState, voters: voters)
+          for secondCrashState in try crashStates(of: secondSave.effects, on: crashState, endsInZeros: endsInZeros) {
             _ = try start(from: secondCrashState, voters: voters)
           }
-          let recoveredTerm = try start(from: secondRun.files, voters: voters).server.status.term
+          let recoveredTerm = try start(from: secondSave.files, voters: voters).server.status.term
           try require(
             recoveredTerm >= 5, .safety(.recovery),
             """
@@ -102,7 +101,7 @@ struct Crashes {
             but it is in term \(recoveredTerm).
             """)
         }
-        files = firstRun.files
+        files = firstSave.files
       }
 
       let syncCount = try start(from: files, voters: [1, 2, 3]).effects.filter { $0 == .sync }.count

@@ -3,7 +3,8 @@ import Persistence
 import Simulator
 import Vocabulary
 
-/// Runs `Durable` around a `LaterLabServer`, and checks what it recovers after a crash. It works with any file format.
+/// Checks what a server recovers after a crash. The server is `Durable`, which saves the state of an inner server to
+/// disk, around `LaterLabServer`, a stub whose state the test sets. It works with any file format.
 ///
 /// Once the server has sent an event's reply, the whole new state must survive a crash. Until then, only what the old
 /// and the new state have in common must survive. A compaction has no reply, so a design may keep the entries on disk
@@ -25,7 +26,7 @@ struct CrashingRun {
   private var syncedDisk = MemoryDisk()
   private var unsyncedWrites: [DiskWrite] = []
   /// What has happened to the server so far, for failure messages.
-  private var history: [String] = []
+  private var pastEvents: [String] = []
 
   /// Lab 8's leader arms this timer before it sends a heartbeat. `Durable` must not reorder the two.
   private static let armLeaseTimer = Effect.arm(Timer("lease"), .milliseconds(135) ... .milliseconds(135))
@@ -50,7 +51,7 @@ struct CrashingRun {
     var acknowledged = state.persistent
     let oldBase = acknowledged.base
     if let change { change(&state) } else { state.apply(event) }
-    history.append(event.rawValue)
+    pastEvents.append(event.rawValue)
     let replies = replies(to: event)
     let effects = try deliver(event, returning: replies)
 
@@ -61,13 +62,13 @@ struct CrashingRun {
       let isCrashPoint = crashes != .atEnd && effect != .sync && effect != Self.armLeaseTimer
       guard isCrashPoint || effectCount == effects.count else { continue }
       for writes in crashOutcomes {
-        var run = self
+        var copy = self
         // Other tests check that a server can start after an interrupted write of an ordinary event.
         if state.persistent.base == oldBase, writes != unsyncedWrites, !canStart(keeping: writes) { continue }
-        try run.crash(
+        try copy.crash(
           keeping: writes, acknowledged: acknowledged, "crashed after effect \(effectCount) of \(effects.count)")
         guard crashes == .everywhereAndContinuing else { continue }
-        for next in [LaterLabEvent.compactAll, .serveClient] { try run.perform(next) }
+        for next in [LaterLabEvent.compactAll, .serveClient] { try copy.perform(next) }
       }
     }
     try expect(effects, toPassOn: replies)
@@ -80,13 +81,13 @@ struct CrashingRun {
   func damageEveryByte() throws {
     for (file, bytes) in syncedDisk.files().sorted(by: { $0.key < $1.key }) {
       for offset in bytes.indices {
-        var run = self
+        var copy = self
         var image = syncedDisk.image
         image.files[file]?[offset] ^= 0x10
         guard let (server, _) = try? Self.boot(from: image) else { continue }
-        run.server = server
-        run.history.append("restarted with a flipped bit in byte \(offset) of \"\(file)\"")
-        try run.expectRecovery(of: state.persistent)
+        copy.server = server
+        copy.pastEvents.append("restarted with a flipped bit in byte \(offset) of \"\(file)\"")
+        try copy.expectRecovery(of: state.persistent)
       }
     }
   }
@@ -104,8 +105,10 @@ struct CrashingRun {
       [Self.armLeaseTimer, .send(.appendEntries(heartbeat), to: 2), .apply(Entry(term: term, .noop), at: last.index)]
     case .receiveCommands, .receiveConfigurations, .overwrite:
       [.send(.appendEntriesReply(heartbeat.reply(.matched(through: last.index), in: term)), to: 2)]
+    // A response to a client's request. Its contents do not matter here.
     case .serveClient: [.respond(Response(to: 1, .done([]), members: [1], asOf: 1), to: 1)]
     case .commitLater: [.apply(Entry(term: term, .command([1])), at: last.index)]
+    // A report to the administrator that a membership change is complete.
     case .changeMembers: [.announce(.done(Configuration(voters: [1], learners: [2])))]
     case .compactSome, .compactAll: []
     case .install: [.send(.installSnapshotReply(.init(term: term, outcome: .installed(through: last.index))), to: 2)]
@@ -203,8 +206,8 @@ struct CrashingRun {
       try applyToDisk(effect)
       guard case .write = effect else { continue }
       for writes in crashOutcomes where canStart(keeping: writes) {
-        var run = self
-        _ = try run.start(keeping: writes, acknowledged: acknowledged, "crashed again during its startup")
+        var copy = self
+        _ = try copy.start(keeping: writes, acknowledged: acknowledged, "crashed again during its startup")
       }
     }
     state.recover(server.persistent)
@@ -215,14 +218,15 @@ struct CrashingRun {
   private mutating func start(keeping writes: [DiskWrite], acknowledged: PersistentState, _ description: String) throws
     -> [Effect]
   {
-    history.append(description + (writes == unsyncedWrites ? "" : " with a loss of unsynced data"))
+    pastEvents.append(description + (writes == unsyncedWrites ? "" : " with a loss of unsynced data"))
     unsyncedWrites = writes
     try applyToDisk(.sync)
     let effects: [Effect]
     do {
       (server, effects) = try Self.boot(from: syncedDisk.image)
     } catch {
-      // If only the state of later labs is unreadable, a cluster works until all of its servers lose their data.
+      // If only the state of later labs (a snapshot or a configuration entry) is unreadable, a cluster works until all
+      // of its servers lose their data.
       throw Violation(
         state.isBeyondLab2 ? .safety(.recovery) : .progress(.recovery),
         "\(context) Expected it to recover its state, but it cannot start: \(cause(of: error))")
@@ -262,5 +266,5 @@ struct CrashingRun {
   }
 
   /// The first sentence of a failure message, which lists the last four events.
-  private var context: String { "A server inside `Durable` \(history.suffix(4).joined(separator: ", then "))." }
+  private var context: String { "A server inside `Durable` \(pastEvents.suffix(4).joined(separator: ", then "))." }
 }

@@ -2,6 +2,7 @@ import Checkers
 import Vocabulary
 
 /// Requires two states to be equal. The failure message starts with `context`, and names the first field that differs.
+/// `check` is the category and the rule of the failure.
 func expectState(
   _ actual: PersistentState, toBe expected: PersistentState, _ context: String, else check: Check = .safety(.recovery)
 ) throws {

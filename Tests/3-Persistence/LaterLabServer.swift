@@ -1,7 +1,8 @@
 import Vocabulary
 
-/// A stub for the servers of later labs. On any event, it adopts `nextState` and returns `nextEffects`, which the test
-/// has prepared. The exception is a proposal, which returns no effects, as at a leader whose send windows are full.
+/// A stub for the servers of later labs, which can compact their logs. On any event, it adopts `nextState` and returns
+/// `nextEffects`, which the test has prepared. The exception is a proposal, which returns no effects, as at a leader
+/// whose windows to all followers are full.
 struct LaterLabServer: CompactedLog {
   private(set) var persistent: PersistentState
   var nextState = PersistentState()

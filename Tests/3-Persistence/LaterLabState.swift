@@ -28,7 +28,7 @@ struct LaterLabState {
   /// Continues from a state that a crash has left.
   mutating func recover(_ state: PersistentState) { persistent = state }
 
-  /// Changes the state as the event would.
+  /// Changes the state as the event would. A server votes for S64, or for itself, S1, when it becomes leader.
   mutating func apply(_ event: LaterLabEvent) {
     switch event {
     case .vote: enterNextTerm(voting: 64)

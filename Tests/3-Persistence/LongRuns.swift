@@ -41,7 +41,6 @@ struct LongRuns {
         let victim = ServerID(1 + number / 2 % servers)
         if number % 4 == 0 { cluster.world { $0.crash(victim, afterEffects: number % 7) } }
       }
-      // `recover` heals all faults, commits a command, and checks that all logs converge.
       try cluster.healAndExpectConvergence()
     }
   }

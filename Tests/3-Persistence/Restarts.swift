@@ -29,7 +29,6 @@ struct Restarts {
           "Expected \(id) to restart in term \(oldTerm) or higher, but it is in term \(cluster.term(id)).")
         try cluster.commit(command("after \(id)"))
       }
-      // `recover` heals all faults, commits a command, and checks that all logs converge.
       try cluster.healAndExpectConvergence()
     }
   }
@@ -92,7 +91,7 @@ struct Restarts {
   @Test("A vote survives a crash", .graded("Figure 2"), arguments: [false, true])
   func vote(knowsTerm: Bool) {
     lab.examine(servers: 3, absent: [1, 3], covering: .crash) { cluster in
-      // If the server already knows the term, the vote is the only state that changes.
+      // If the server already knows the term, the vote is the only state that changes. `depose` moves it to term 1.
       if knowsTerm { try cluster.depose(2) }
       // S1 requests a vote in term 1, and S2 grants it.
       try cluster.inject(cluster.voteRequest(term: 1, last: .origin), from: 1, to: 2)

@@ -3,6 +3,9 @@ import SafetyScenarios
 import Testing
 
 /// Safety checks that earn no points. Like any safety violation, a failure here caps the lab's grade.
+///
+/// A `CrashingRun` delivers events to a stub of a later lab's server that saves its state with the code under test. It
+/// crashes copies of that server, and checks what they recover.
 @Suite("Safety")
 struct Safety {
   private let scenarios = Scenarios(lab.checkingOnlySafety)
@@ -22,9 +25,10 @@ struct Safety {
         for event in [.receiveCommands, .overwrite, .vote, .receiveConfigurations] as [LaterLabEvent] {
           try run.perform(event)
         }
+        // Crash after each effect, and have the restarted server save more state.
         try run.perform(firstEvent, crashing: .everywhereAndContinuing)
         if firstEvent == .compactSome { try run.damageEveryByte() }
-        // The leader then sends a heartbeat without changing its state.
+        // The leader then sends a heartbeat. The closure replaces the event's usual change of state, here with none.
         if firstEvent == .lead { try run.perform(.lead) { _ in } }
 
         var restartedRun = run
@@ -49,14 +53,14 @@ struct Safety {
       { try $0.perform(.install) { $0.installWithinTerm() } },
     ]
     for saveFirstSnapshot in snapshotActions {
-      var baseRun = try CrashingRun()
-      for event in [LaterLabEvent.vote, .receiveCommands] { try baseRun.perform(event) }
-      try saveFirstSnapshot(&baseRun)
-      try baseRun.perform(.receiveCommands)
+      var sharedRun = try CrashingRun()
+      for event in [LaterLabEvent.vote, .receiveCommands] { try sharedRun.perform(event) }
+      try saveFirstSnapshot(&sharedRun)
+      try sharedRun.perform(.receiveCommands)
       for shouldRestart in [false, true] {
-        if shouldRestart { try baseRun.restart() }
+        if shouldRestart { try sharedRun.restart() }
         for saveSecondSnapshot in snapshotActions {
-          var run = baseRun
+          var run = sharedRun
           try saveSecondSnapshot(&run)
           for event in [LaterLabEvent.serveClient, .overwrite] { try run.perform(event) }
         }

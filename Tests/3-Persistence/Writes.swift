@@ -6,7 +6,7 @@ import Simulator
 import Testing
 import Vocabulary
 
-/// Checks the number and order of a durable server's writes and syncs. `at(2, 5)` is the log position with term 2 and
+/// Checks the number and order of a server's disk writes and syncs. `at(2, 5)` is the log position with term 2 and
 /// index 5, written 2.5.
 ///
 /// PersistenceLab.swift explains the test harness and the categories of failures.

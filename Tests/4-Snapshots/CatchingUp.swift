@@ -5,7 +5,8 @@ import Snapshots
 import Testing
 import Vocabulary
 
-/// Behavior tests: a follower catches up while clients keep sending commands (§7).
+/// Tests that a follower catches up while clients keep sending commands (§7). With `manualSnapshots`, a server compacts
+/// its log only when the test asks, and a chunk has 16 bytes.
 @Suite("Catching up")
 struct CatchingUp {
   /// A link with a round trip of 10 ms. Each chunk takes one round trip.
@@ -25,6 +26,7 @@ struct CatchingUp {
     return false
   }
 
+  /// `chunks` is the size of the snapshot, and `absence` is how many milliseconds the follower is partitioned.
   @Test(
     "A follower that needs a snapshot catches up under load", .graded("§7; consul #6186"),
     arguments: [16, 64, 256], [100, 1000])

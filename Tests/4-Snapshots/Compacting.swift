@@ -6,7 +6,10 @@ import Snapshots
 import Testing
 import Vocabulary
 
-/// Behavior tests: each server compacts its own log (§7).
+/// Tests that each server compacts its own log (§7).
+///
+/// A server asks its host for a snapshot after a number of bytes of committed entries, the snapshot interval. That is
+/// 150 bytes in `frequentSnapshots`. With `manualSnapshots`, a server compacts its log only when the test asks.
 @Suite("Compacting")
 struct Compacting {
   @Test("The cluster keeps working through repeated compactions", .graded("§7"), arguments: [1, 2, 3, 5])
@@ -17,6 +20,7 @@ struct Compacting {
         for id in cluster.servers {
           let originalLog = cluster.log(id)
           try cluster.compact(id)
+          // `holding` lists the terms of the entries that remain after the base.
           try cluster.expect(
             id, base: cluster.status(id)?.last ?? .origin, holding: [],
             after: "\(id) applied its whole log and compacted it")
@@ -40,6 +44,7 @@ struct Compacting {
   @Test(
     "Leaders and followers both request snapshots, so every log stays small", .graded("§7"), arguments: [1, 3])
   func policy(servers: Int) {
+    // A design that does not support a single voter is excused here, because another test covers that case.
     lab.allowingSingleVoterStall.examine(
       servers: servers, seeds: 2, settings: frequentSnapshots, link: .fifo, covering: .snapshot, .compaction
     ) {
@@ -76,6 +81,7 @@ struct Compacting {
   func interval(entry: Int, snapshot: Int) {
     lab.examine(servers: 1, absent: [1]) { _ in
       let settings = Settings(snapshots: SnapshotSettings(interval: 160))
+      // This leader has no host, so the test handles its snapshot requests.
       var leader = try StandaloneLeader(settings: settings)
       let entryOverhead = Entry(term: 1, .command([])).size
       let command = [UInt8](repeating: 7, count: entry - entryOverhead)

@@ -6,8 +6,8 @@ import Snapshots
 import Testing
 import Vocabulary
 
-/// Behavior tests: a follower receives a snapshot from the leader (Figure 13, receiver implementation). The test acts
-/// as the leader, S1. It uses S3 to produce a snapshot through 1.5, which it sends whole or in three chunks.
+/// Tests how a follower, S2, receives a snapshot from the leader (Figure 13, receiver implementation). The test acts as
+/// the leader, S1. It uses S3 to produce a snapshot through 1.5, which it sends whole or in three chunks.
 @Suite("Installing")
 struct Installing {
   @Test("A follower with an empty log installs the snapshot", .graded("§7, Figure 13"))
@@ -22,6 +22,7 @@ struct Installing {
   @Test("A follower adopts a higher term from a snapshot chunk", .graded("§5.1"))
   func newTerm() {
     scenarios.examineInstallation { cluster, _ in
+      // Send S3's snapshot as a single chunk from term 4.
       try cluster.inject(try cluster.chunks(of: 3, in: 4, size: .max)[0], from: 1, to: 2)
       try require(
         cluster.term(2) == 4, .progress(.termRule),
@@ -35,10 +36,11 @@ struct Installing {
 
   @Test("Every chunk from the current leader restarts the election timer", .graded("§5.2; Figure 13, caption"))
   func patience() {
-    // The conventions of labs 1 and 2, including those for the election timer, must also hold with snapshots.
+    // The conventions of labs 1 and 2, including those for the election timer, must also hold with snapshots. The
+    // scenario records messages and delivers them again late. `work` adds a snapshot transfer to them.
     scenarios.earlierConventions(
       Property.electionRules + Property.replicationRules, settings: frequentSnapshots,
-      work: { replay, cluster in try replay.sendSnapshot(in: &cluster) })
+      work: { recorder, cluster in try recorder.sendSnapshot(in: &cluster) })
     scenarios.candidateReceivesSnapshot()
 
     scenarios.examineInstallation(chunkSize: 16) { cluster, chunks in

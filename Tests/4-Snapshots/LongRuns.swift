@@ -6,17 +6,20 @@ import Snapshots
 import Testing
 import Vocabulary
 
-/// Behavior tests: long randomized runs.
+/// Tests snapshots over many seconds of simulated time, under random faults. `durableLab` runs servers that save their
+/// state to disk.
 @Suite("Long runs")
 struct LongRuns {
   @Test("The cluster commits commands and takes snapshots under random faults", .graded("§7"), arguments: 1...7)
   func faults(servers: Int) {
+    // A design that does not support a single voter is excused here, because another test covers that case.
     durableLab.allowingSingleVoterStall.examine(
       servers: servers, seeds: 8, settings: frequentSnapshots, covering: .crash, .restart, .compaction
     ) {
       cluster in
       for id in cluster.servers {
         var diskFaults = MemoryDisk.Faults()
+        // A crash may leave the last write incomplete, and may lose any subset of the unsynced writes.
         diskFaults.tearsWrites = flipCoin(in: &cluster)
         diskFaults.forgetsAnyWrite = flipCoin(in: &cluster)
         let isSlow = flipCoin(in: &cluster)
@@ -26,6 +29,7 @@ struct LongRuns {
         }
       }
 
+      // The seed determines which network and server faults occur, and how often.
       let faults = cluster.simulation.world.drawFaults()
       var number = 0
       try cluster.run(for: .seconds(5), under: faults) { cluster throws(Violation) in

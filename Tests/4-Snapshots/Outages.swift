@@ -8,8 +8,9 @@ import Vocabulary
 /// behavior is in the code that the course provides, so the suite is ungraded.
 @Suite("Outages", .ungraded)
 struct Outages {
-  /// A snapshot has 320 bytes, in 20 chunks. With a `maxLogSize` of 0, the leader postpones compaction only until its
-  /// log is four times as large as the snapshot: 1,280 bytes.
+  /// Servers compact their logs only when the test asks. A snapshot has 320 bytes, in 20 chunks. During a transfer, the
+  /// leader postpones compaction, so that it keeps the entries that the follower needs next. With a `maxLogSize` of 0,
+  /// it does so only until its log is four times as large as the snapshot: 1,280 bytes.
   private let settings = Settings(snapshots: SnapshotSettings(interval: nil, chunkSize: 16, maxLogSize: 0))
 
   /// Runs a scenario in which S1 leads, and S3 needs a snapshot but is down.
@@ -128,7 +129,7 @@ struct Outages {
       try cluster.beginSnapshotTransfer(from: 1, to: 3)
       let firstBase = cluster.base(1)
 
-      // The compaction delay expires during each chunk.
+      // Each chunk takes longer than the leader postpones compaction after a reply.
       for _ in 1...1500 where cluster.base(3) == .origin { try cluster.commitAndCompact() }
 
       try require(

@@ -7,7 +7,8 @@ import Snapshots
 import Testing
 import Vocabulary
 
-/// Behavior tests: snapshots survive crashes. Most of these tests use servers that save their state to disk.
+/// Tests that snapshots survive crashes. Most tests use `durableLab`, whose servers save their state to disk. With
+/// `manualSnapshots`, a server compacts its log only when the test asks.
 @Suite("Restarts")
 struct Restarts {
   typealias DurableCluster = CheckedCluster<Submitted<Durable<CompactingServer>>>
@@ -38,6 +39,7 @@ struct Restarts {
 
   @Test("Every restart recovers the latest snapshot and the entries after it", .graded("§7"), arguments: [1, 3])
   func generations(servers: Int) {
+    // A design that does not support a single voter is excused here, because another test covers that case.
     durableLab.allowingSingleVoterStall.examine(
       servers: servers, seeds: 3, settings: manualSnapshots, covering: .restart, .compaction
     ) { cluster in
@@ -61,6 +63,8 @@ struct Restarts {
   func vote() {
     durableLab.examine(servers: 3, absent: [1, 2, 3], settings: manualSnapshots, covering: .restart) { cluster in
       try cluster.start(2)
+      // The test acts as the leader, and sends S2 two committed entries from term 1. It then skips the period in which
+      // S2 would ignore candidates (leader stickiness).
       try cluster.send(entries([1, 1]), committed: 2, to: 2)
       try cluster.endStickiness()
       let firstVote = try cluster.inject(cluster.voteRequest(term: 5, last: at(1, 2)), from: 1, to: 2)
@@ -119,19 +123,21 @@ struct Restarts {
       .compaction
     ) { cluster in
       for victim in cluster.servers {
-        for effects in 0..<(servers == 1 ? 40 : 75) {
+        for effectCount in 0..<(servers == 1 ? 40 : 75) {
           var copy = cluster
           try copy.start(victim)
-          copy.world { $0.crash(victim, afterEffects: effects) }
+          copy.world { $0.crash(victim, afterEffects: effectCount) }
           try runWorkload(on: &copy)
           try copy.healAndExpectConvergence()
+          // The harness checks `covering` on the original cluster, so pass it the copy's event counts.
           cluster.simulation.world.coverage = copy.coverage
         }
       }
     }
   }
 
-  /// `seed` selects one of the four combinations of two disk faults.
+  /// `seed` is not a random seed. It selects one of the four combinations of two disk faults: a crash tears the last
+  /// write, and a crash loses any subset of the unsynced writes.
   @Test(
     "A crash at any point during compaction loses no state", .graded("Figure 2, §7"),
     arguments: [1, 2, 3, 4])
@@ -145,23 +151,23 @@ struct Restarts {
       }
       for number in 1...4 { try cluster.commit(command(number)) }
 
-      for effects in 0...7 {
+      for effectCount in 0...7 {
         for id in cluster.servers {
           let log = cluster.log(id)
           let term = cluster.term(id)
-          cluster.world { $0.crash(id, afterEffects: effects) }
+          cluster.world { $0.crash(id, afterEffects: effectCount) }
           try cluster.compact(id)
           try cluster.crash(id)
           try cluster.start(id)
           try require(
             cluster.log(id) == log && cluster.term(id) >= term, .safety(.durability),
             """
-            \(id) crashed after \(count(effects, "effect")) of a compaction. Expected it to restart with the same \
+            \(id) crashed after \(count(effectCount, "effect")) of a compaction. Expected it to restart with the same \
             \(log.count) entries in term \(term) or higher, but it has \(cluster.log(id).count) entries in term \
             \(cluster.term(id)).
             """)
         }
-        try cluster.commit(command("after \(effects)"))
+        try cluster.commit(command("after \(effectCount)"))
       }
       try cluster.healAndExpectConvergence()
     }
@@ -174,6 +180,7 @@ struct Restarts {
     try cluster.send(entries([1, 1, 1, 1, 1]), committed: 5, to: 3)
     try cluster.compact(3)
     try cluster.start(2)
+    // S3's snapshot, as a single chunk from term 1.
     return try cluster.chunks(of: 3, in: 1, size: .max)[0]
   }
 
@@ -184,12 +191,12 @@ struct Restarts {
     durableLab.examine(servers: 3, absent: [1, 2, 3], settings: manualSnapshots, covering: .crash, .restart) {
       cluster in
       let snapshot = try snapshotForS2(&cluster)
-      // S2 already knows the term, so the snapshot is all that it has to save.
+      // `depose` moves S2 to term 1 in advance, so the snapshot is all that it has to save.
       try cluster.depose(2)
 
-      for effects in 0...10 {
+      for effectCount in 0...10 {
         var copy = cluster
-        copy.world { $0.crash(2, afterEffects: effects) }
+        copy.world { $0.crash(2, afterEffects: effectCount) }
         let step = try copy.inject(snapshot, from: 1, to: 2)
         try copy.crash(2)
         try copy.start(2)

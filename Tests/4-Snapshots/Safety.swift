@@ -17,6 +17,7 @@ struct Safety {
   func quorums() {
     scenarios.everyVoteRequest()
     scenarios.everyClusterSize()
+    // The leader's entries from an earlier term are ones that it created, received, or recovered after a restart.
     scenarios.everyOriginOfOldEntries()
   }
 
@@ -26,15 +27,18 @@ struct Safety {
     scenarios.everyLateRequestAfterCompaction()
     scenarios.everyInterruptedTransfer()
     scenarios.emptySnapshot()
+    // Each of a follower's replies in turn is delayed until the leader has repaired its log.
     scenarios.everyDelayedRepairReply()
   }
 
   @Test("State that was created, received or recovered is safe to use in every role", .graded("§7"))
   func origins() {
+    // An origin is a way to get state: receiving entries, taking or installing a snapshot, or restarting.
     scenarios.everyOrigin()
     scenarios.outdatedCompactions()
   }
 
+  /// The scenario records messages and delivers them again later. `work` adds a snapshot transfer to them.
   @Test("Any message can arrive late, twice, after a restart or after a reelection", .graded("§5.1"))
-  func oldMessages() { scenarios.oldMessages(work: { replay, cluster in try replay.sendSnapshot(in: &cluster) }) }
+  func oldMessages() { scenarios.oldMessages(work: { recorder, cluster in try recorder.sendSnapshot(in: &cluster) }) }
 }

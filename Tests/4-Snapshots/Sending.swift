@@ -6,7 +6,9 @@ import Snapshots
 import Testing
 import Vocabulary
 
-/// Behavior tests: the leader sends its snapshot to followers whose next entry has been compacted (§7).
+/// Tests that the leader sends its snapshot to followers whose next entry has been compacted (§7). With
+/// `manualSnapshots`, a server compacts its log only when the test asks. With `frequentSnapshots`, it does so every few
+/// entries.
 @Suite("Sending")
 struct Sending {
   @Test("A follower that was partitioned receives the snapshot and then the log", .graded("§7"), arguments: [3, 4, 5])
@@ -15,6 +17,7 @@ struct Sending {
       cluster in
       let leader = try cluster.awaitLeader()
       let follower = ServerID(leader.number % cluster.servers.count + 1)
+      // The follower stays isolated while the others commit five commands and compact their logs.
       try cluster.isolateUntilCompacted(follower)
       let others = cluster.servers.subtracting([follower])
       for number in 6...8 { try cluster.commit(command(number), by: others) }
@@ -175,6 +178,7 @@ struct Sending {
         "Expected S1 to send the next entry after S3 installed the snapshot, but it did not.")
 
       try cluster.replicateEntry(6, from: 1, to: 3)
+      // `holding` lists the terms of the entries after the base.
       try cluster.expect(3, base: at(1, 5), holding: [1], after: "S3 installed a snapshot and received the next entry")
     }
   }
@@ -232,6 +236,7 @@ struct Sending {
 
         for delivered in 0...number {
           let isSent = try cluster.run(until: { !$0.inFlight(kind).isEmpty }, within: .seconds(3))
+          // A student's design may need fewer messages, and then stops here.
           guard try cluster.reached(isSent, "a chunk or reply to be in flight") else { break }
           if delivered < number { try cluster.deliverAll(kind) }
         }
@@ -308,6 +313,7 @@ struct Sending {
 
         cluster.world { world in
           world.network.changeAll { link in
+            // These are probabilities per message.
             link.loss = 0.15
             link.duplication = 0.3
             link.delay = 0.15

@@ -1,3 +1,18 @@
+// How to read the tests in this folder (Notes/guides/tests.md has more):
+//
+// - `lab.examine` runs a scenario on a simulated cluster, once per seed, and checks Raft's rules after every event.
+//   Servers are numbered from 1, and S1 is server 1. The `absent` servers stay down, so that the test can start them
+//   itself or `inject` messages in their name. Each event listed in `covering` must occur in at least one run.
+// - `lab.inspect` runs a component test, which calls one type directly. These tests are in `Parts`.
+// - The second argument of `require` classifies a failure, and names the rule that it violates
+//   (Notes/reference/rules.md). `.safety` means that a cluster could return a wrong result, and `.progress` that it
+//   could stall. `.convention` is a requirement of this course that is needed for neither.
+// - `lab.enforcing` also checks the conventions of the given rules after every event. `conventions.require` checks a
+//   convention only if it is being enforced.
+// - `.graded` awards the points in points.txt, and cites the source of the rule, usually a section of the Raft paper.
+// - `at(2, 5)` is the log position with term 2 and index 5, written 2.5. `entries([1, 1, 2])` creates three entries
+//   with those terms.
+
 import Checkers
 import LabSuite
 import Persistence

@@ -2,7 +2,8 @@ import LabSuite
 import LeaderElection
 import Vocabulary
 
-/// Checks that a test's setup reached the given role and term, and that a candidate or leader voted for itself.
+/// Checks that a test's setup reached the given role and term, and that a candidate or leader voted for itself. `call`
+/// names the setup's last call, for the failure message.
 func checkElection(_ election: Election, is role: Role, in term: Term, after call: String) {
   checkSetup(
     election.role == role && election.term == term,

@@ -26,6 +26,7 @@ struct Electors {
   private func leader() -> Elector {
     var elector = elector()
     var effects = Effects()
+    // `last` is the last position of S1's log, which is empty.
     elector.startElection(in: soleVoter, last: .origin, into: &effects)
     checkElection(elector.election, is: .leader, in: 1, after: "`startElection` as the only voter")
     return elector
@@ -214,6 +215,7 @@ struct Electors {
     lab.inspect {
       var elector = leader()
       for term in tracked([0, 1] as [Term]) {
+        // A server calls `observe` with the term of each message that it receives.
         let effects = collectEffects { elector.observe(term, into: &$0) }
         try require(
           elector.isLeader, .progress(.roles),

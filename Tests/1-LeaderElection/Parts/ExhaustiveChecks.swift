@@ -6,7 +6,8 @@ import Vocabulary
 /// Checks every short sequence of calls to this lesson's components against the reference solution's results.
 ///
 /// A `query` reads the state, a `step` changes it, and a `call` changes it and returns a result. Their labels are the
-/// keys of the expected results in `Tables`. `at(1, 2)` is the log position with term 1 and index 2, written 1.2.
+/// keys of the expected results in `Tables`, and `depth` is the length of the longest sequence. `at(1, 2)` is the log
+/// position with term 1 and index 2, written 1.2.
 enum ExhaustiveChecks {
   /// The state that the `Election` check explores.
   private struct Voter: Hashable {
@@ -23,13 +24,14 @@ enum ExhaustiveChecks {
     check.query("term") { $0.election.term }
     check.query("vote") { $0.election.vote }
     check.query("isLeader") { $0.election.isLeader }
+    // `followed` is the leader that a follower knows of.
     check.query("role.followed") { $0.election.role.followed }
 
     check.step("start", if: { !$0.election.isLeader && $0.election.term < 3 }) { voter, _ in
       voter.election.start(in: voter.configuration)
     }
     for term: Term in [1, 2, 3] {
-      // A server must observe a message's term before it handles the message.
+      // A server must pass a message's term to `observe`, which adopts a higher term, before it handles the message.
       let hasObservedTerm = { (voter: Voter) in term <= voter.election.term }
       let isResultSpecified = { (voter: Voter) in hasObservedTerm(voter) && !voter.election.isCandidate(in: term) }
       check.step("observe(\(term))") { voter, _ in voter.election.observe(term) }

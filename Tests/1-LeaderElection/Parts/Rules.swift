@@ -32,8 +32,8 @@ struct Rules {
     return election
   }
 
-  /// Has `election` observe the term of a vote request and then handle it, as a server does. `candidateLast` and
-  /// `voterLast` are the last positions of the two logs.
+  /// Passes the term of a vote request to `observe`, which adopts a higher term, and then handles the request, as a
+  /// server does. `candidateLast` and `voterLast` are the last positions of the two logs.
   private func deliverRequest(
     to election: inout Election, from candidate: ServerID, term: Term, candidateLast: LogPosition = .origin,
     voterLast: LogPosition = .origin

@@ -21,6 +21,7 @@ struct Commitment {
     let servers = ServerSet(first: matchIndexes.count + 1)
     let followers = servers.subtracting([1])
     let configuration = configuration ?? Configuration(voters: servers)
+    // S1 leads `leaderTerm`, and each nextIndex starts just after the end of its log.
     var replication = Replication(
       by: 1, in: leaderTerm, to: followers, after: log.last, settings: ReplicationSettings())
     replication.sendHeartbeats(from: log, into: &effects)

@@ -6,7 +6,8 @@ import Vocabulary
 /// Checks every short sequence of calls to this lesson's components against the reference solution's results.
 ///
 /// A `query` reads the state, a `step` changes it, and a `call` changes it and returns a result. Their labels are the
-/// keys of the expected results in `Tables`. `at(1, 2)` is the log position with term 1 and index 2, written 1.2.
+/// keys of the expected results in `Tables`, and `depth` is the length of the longest sequence. `at(1, 2)` is the log
+/// position with term 1 and index 2, written 1.2.
 enum ExhaustiveChecks {
   private static func makeLog(terms: [Term]) -> Log { Log(terms.map { Entry(term: $0, .noop) }) }
 
@@ -21,6 +22,7 @@ enum ExhaustiveChecks {
       let unsafeResults: [String] = index > 1 ? ["true"] : []
       for position in [1, 2, 3].map({ at($0, index) }) {
         check.query("contains(\(position))", unsafe: unsafeResults) { $0.contains(position) }
+        // `highestShared` computes a conflict hint: the last position that the two logs could have in common.
         check.query("highestShared(withLogThatHolds: \(position))") { $0.highestShared(withLogThatHolds: position) }
       }
       check.step("commit(through: \(index))") { log, effects in log.commit(through: index, into: &effects) }
@@ -47,7 +49,8 @@ enum ExhaustiveChecks {
     try check.run(on: "Log", against: .log, for: .replication)
   }
 
-  /// The state that the `Progress` check explores.
+  /// The state that the `Progress` check explores: the leader's state for follower S2, and the number of its latest
+  /// request. `next` is the number of the next one.
   private struct Follower: Hashable {
     var progress = Progress(of: 2, after: at(1, 2), next: 1)
     var latestNumber: RequestNumber = 1

@@ -5,8 +5,7 @@ import Testing
 import Vocabulary
 
 /// Component tests for `Progress`, the leader's state for one follower. The leader is in term 3, and its log has terms
-/// [1, 1, 2, 2, 2]. `at(2, 5)` is the log position with term 2 and index 5, written 2.5. A probe is an empty request
-/// that searches for the position at which two logs match.
+/// [1, 1, 2, 2, 2]. `at(2, 5)` is the log position with term 2 and index 5, written 2.5.
 ///
 /// LogReplicationLab.swift explains the test harness and the categories of failures.
 @Suite("Follower progress")
@@ -287,6 +286,7 @@ struct Followers {
       try expectProgress(
         leader, matchIndex: 5, nextIndex: 6, "The follower reported an impossible conflict at the origin")
 
+      // Unlike a conflict, a refusal rejects the request's term.
       leader.receive(.refused, replyingTo: 5)
       try expectProgress(
         leader, matchIndex: 5, nextIndex: 6, "The follower sent a refusal, which carries no information about its log")

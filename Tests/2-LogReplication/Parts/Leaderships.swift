@@ -15,6 +15,7 @@ struct Leaderships {
   /// Returns S1's replication state and a log with terms [1, 2, 2, 2]. The last three entries have not been sent yet.
   private func newLeader(in configuration: Configuration) -> (Replication, Log) {
     let others = configuration.voters.subtracting([1])
+    // S1 leads term 2, and each follower's nextIndex starts just after 1.1.
     let replication = Replication(by: 1, in: 2, to: others, after: at(1, 1), settings: ReplicationSettings())
     return (replication, Log(entries([1, 2, 2, 2])))
   }

@@ -7,8 +7,8 @@ import Vocabulary
 /// Component tests for `Log`, without a leader or a network.
 ///
 /// `at(2, 5)` is the log position with term 2 and index 5, written 2.5, and `entries([1, 2])` creates entries with
-/// those terms. A log's base is the position just before its first entry: the origin, 0.0, unless it is compacted.
-/// LogReplicationLab.swift explains the test harness and the categories of failures.
+/// those terms. A log's base is the origin, 0.0, unless the log is compacted. LogReplicationLab.swift explains the test
+/// harness and the categories of failures.
 @Suite("Logs")
 struct Logs {
   @Test("§5.3, Log Matching: a log contains exactly the positions of its base and entries", .graded("§5.3"))
@@ -53,7 +53,8 @@ struct Logs {
     }
   }
 
-  /// Each case lists a log's terms, a position in another log, and the highest index that the two logs could share.
+  /// Each case lists a log's terms, a position in another log, and the highest index at which the two logs could match.
+  /// `highestShared` returns that position, as a conflict hint.
   private static let hintCases: [(log: [Term], other: LogPosition, shared: Index)] = [
     ([], at(3, 7), 0),
     ([1, 1, 1], at(1, 7), 3),

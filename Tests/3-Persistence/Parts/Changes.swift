@@ -5,8 +5,8 @@ import Testing
 import Vocabulary
 
 /// Component tests for `TermRuns` and `SavedState`, which compute the journal records that an event requires.
-/// `TermRuns` stores the terms of the saved log, run-length encoded. `at(2, 5)` is the log position with term 2 and
-/// index 5, written 2.5. A log's base is the position just before its first entry.
+/// `TermRuns` stores the terms of the saved log as runs of equal terms, and its `agreement` is the last index at which
+/// another log matches it. `at(2, 5)` is the log position with term 2 and index 5, written 2.5.
 ///
 /// PersistenceLab.swift explains the test harness and the categories of failures.
 @Suite("Changes")
@@ -139,7 +139,8 @@ struct Changes {
     PersistentState(term: term, vote: vote, entries: entries(terms))
   }
 
-  /// A server's state before and after an event, and the records that the event requires.
+  /// A server's state before and after an event, and the records that the event requires. `.entries` is a record that
+  /// appends entries with the given terms.
   private static let changes: [(context: String, old: PersistentState, new: PersistentState, records: [Record])] = [
     ("Nothing changes", state(term: 1, vote: 2, log: [1]), state(term: 1, vote: 2, log: [1]), []),
     (

@@ -6,8 +6,9 @@ import Vocabulary
 /// Checks every short sequence of calls to this lesson's components against the reference solution's results.
 ///
 /// A `query` reads the state, and a `call` changes it and returns a result. Their labels are the keys of the expected
-/// results in `Tables`.
+/// results in `Tables`, and `depth` is the length of the longest sequence.
 enum ExhaustiveChecks {
+  /// Checks `PersistentState.replay`, which applies one journal record to the state during recovery.
   static func replay() throws {
     var check = ExhaustiveCheck(depth: 3, from: [("The state is empty, in term 2", PersistentState(term: 2))])
     check.query("term") { $0.term }

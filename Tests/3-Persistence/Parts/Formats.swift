@@ -5,7 +5,8 @@ import Simulator
 import Testing
 import Vocabulary
 
-/// Checks the journal format byte by byte, so that files stay compatible between versions of the server.
+/// Checks the journal format byte by byte, so that files stay compatible between versions of the server. A journal is
+/// an 8-byte signature followed by one frame per record. A frame adds a length and checksums to its record.
 ///
 /// The expected bytes were computed by an independent program from `Notes/reference/journal-format.md`.
 @Suite("Formats")
@@ -82,6 +83,7 @@ struct Formats {
   /// Compares a journal with the sample's, and reports the first field that differs.
   private func expectBytes(_ bytes: [UInt8], toMatch sample: Sample, _ context: String) throws {
     let fields = JournalField.all(in: sample.bytes, frames: sample.records.count)
+    // `Encoding` holds the expected bytes as named fields.
     var encoding = Encoding()
     for field in fields { encoding.add(field.name, Array(sample.bytes[field.range])) }
     guard let difference = encoding.difference(from: bytes) else { return }
@@ -119,6 +121,7 @@ struct Formats {
     let snapshotKind: UInt8 = 4
     lab.inspect {
       for sample in tracked(Self.samples) {
+        // `Scan` reads a journal's frames.
         let scan = Scan(sample.bytes)
         // The first frame follows the 8-byte signature.
         var offset = 8

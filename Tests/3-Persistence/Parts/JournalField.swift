@@ -1,7 +1,8 @@
 import LabSuite
 import Persistence
 
-/// A field of a journal file, with advice for when `Journal.append` gets it wrong.
+/// A field of a journal file, with advice for when `Journal.append` gets it wrong. The file is a fixed signature
+/// followed by one frame per record. A frame adds a length and two checksums to its record.
 struct JournalField {
   let name: String
   let range: Range<Int>

@@ -7,8 +7,7 @@ import Vocabulary
 
 /// Component tests for `Recovery` on intact, torn and corrupt journals. A recovery's `repair` is the list of writes
 /// that remove a torn tail. A journal is an 8-byte signature followed by frames. A frame is an 8-byte header (the
-/// length of its record and a checksum), the record, and a 4-byte checksum. A torn frame is one that a crash left
-/// incomplete.
+/// length of its record and a checksum), the record, and a 4-byte checksum.
 ///
 /// PersistenceLab.swift explains the test harness and the categories of failures.
 @Suite("Recoveries")

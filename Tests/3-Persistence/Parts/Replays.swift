@@ -5,7 +5,8 @@ import Testing
 import Vocabulary
 
 /// Component tests for `PersistentState.replay`, which applies valid journal records and rejects invalid ones.
-/// `at(2, 5)` is the log position with term 2 and index 5, written 2.5.
+/// `.entries` is a record that appends entries with the given terms. `at(2, 5)` is the log position with term 2 and
+/// index 5, written 2.5.
 ///
 /// PersistenceLab.swift explains the test harness and the categories of failures.
 @Suite("Replays")

@@ -5,9 +5,8 @@ import Simulator
 import Testing
 import Vocabulary
 
-/// Component tests for `Journal.replace`, which rewrites the journal when a snapshot changes the log's base, the
-/// position just before its first entry (lesson 4). `at(2, 5)` is the log position with term 2 and index 5, written
-/// 2.5.
+/// Component tests for `Journal.replace`, which rewrites the journal when a snapshot changes the log's base (lesson 4).
+/// `at(2, 5)` is the log position with term 2 and index 5, written 2.5.
 ///
 /// PersistenceLab.swift explains the test harness and the categories of failures.
 @Suite("Rewriting")
@@ -40,6 +39,7 @@ struct Rewriting {
 
       var extendedState = compactedState
       extendedState.entries += entries([3], after: 5)
+      // `SavedState` tracks what the journal holds, and returns the records for what has changed.
       var saved = SavedState(compactedState)
       if let write = journal.append(saved.records(for: extendedState)) { try disk.perform(write) }
       let recovered = try disk.recovered()
@@ -65,6 +65,7 @@ struct Rewriting {
         // Six consecutive seeds cover every combination of faults at one crash point.
         let performedCount = Int(seed / 6) % (effects.count + 1)
         for effect in effects.prefix(performedCount) { try disk.perform(effect) }
+        // `keeping` matters only for a server that has no journal.
         disk.crash(keeping: PersistentState(), &random)
 
         let recovered = try disk.recovered()
@@ -85,6 +86,7 @@ struct Rewriting {
   func rewrites() {
     lab.inspect {
       var (disk, _) = try makeDisk(holding: sampleState(after: sampleRecords.count))
+      // `Durable` saves the state of an inner server, here a stub.
       var (server, _) = try Durable<ScriptedServer>.boot(
         1, in: Configuration(voters: [1, 2, 3]), settings: Settings(), from: DiskImage(files: disk.files()))
       var extendedState = compactedState

@@ -51,7 +51,7 @@ func journalBytes(_ records: [Record]) throws -> [UInt8] {
   }
   guard !records.isEmpty else { return [] }
   let bytes = disk.files()[Journal.file] ?? []
-  // Each frame adds an 8-byte header and a 4-byte checksum to its record.
+  // Each record is stored in a frame, which adds an 8-byte header and a 4-byte checksum.
   try require(
     bytes.count > 12 * records.count, .progress(.recovery),
     """
@@ -70,6 +70,6 @@ func intactJournal(_ records: [Record]) throws -> [UInt8] {
 
 /// Returns the offset of each frame in the journal for `sampleRecords`, followed by the journal's length.
 func sampleFrameOffsets() throws -> [Int] {
-  // The first frame follows the 8-byte signature.
+  // The first frame follows the 8-byte signature that identifies the file's format.
   try [8] + (1...sampleRecords.count).map { try journalBytes(Array(sampleRecords.prefix($0))).count }
 }

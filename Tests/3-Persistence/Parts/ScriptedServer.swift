@@ -1,6 +1,7 @@
 import Vocabulary
 
-/// A stub server that supports the features of every lesson. Each event increments its term and returns one effect.
+/// A stub server that supports the features of every lesson. Each event increments its term and returns one effect. The
+/// other results are arbitrary constants, with which a test can check that a wrapper forwards them.
 struct ScriptedServer: ReplicatedLog {
   var persistent: PersistentState
 
@@ -29,9 +30,11 @@ struct ScriptedServer: ReplicatedLog {
   // MARK: Observable state
 
   static var compactsLog: Bool { true }
+  /// Whether the server runs its state machine itself, instead of leaving that to the host.
   static var holdsStateMachine: Bool { true }
   var base: LogPosition { LogPosition(term: 2, index: 3) }
   var stateMachineSnapshot: (last: Index, data: [UInt8])? { (5, [6]) }
+  /// The configuration, the index of its entry, and whether leader stickiness is in effect.
   var membership: MembershipStatus? {
     MembershipStatus(configuration: Configuration(voters: [1, 2]), index: 4, isSticky: true)
   }

@@ -6,7 +6,7 @@ import Simulator
 import Testing
 import Vocabulary
 
-// Tests of `Durable` that depend on the course's journal format. A torn record is one that a crash left incomplete.
+// Tests that depend on the course's journal format. They test `Durable`, which saves the state of an inner server.
 // `at(2, 5)` is the log position with term 2 and index 5, written 2.5.
 
 extension Writes {
@@ -78,6 +78,7 @@ extension Writes {
           "Expected the server to refuse to start because byte 20 of its journal is damaged, but it started."
         )
       } catch let failure as BootFailure {
+        // Byte 20 belongs to the first frame (a record with its length and checksums), which starts at byte 8.
         for phrase in ["\"\(Journal.file)\"", "byte 8", "must not start"] {
           try require(
             failure.description.contains(phrase), .convention(.recovery),
@@ -98,6 +99,7 @@ extension Writes {
     ("a message", { $0.receive(.requestVote(RequestVote(term: 1, last: .origin)), from: 2) }),
     ("a timeout", { $0.timerFired(.election) }),
     ("a command", { effects(of: $0.propose(command("a"))) }),
+    // `.open` asks for a new session.
     ("a client request", { $0.receive(Request(number: 1, .open), from: 1) }),
     ("a compaction", { effects(of: $0.compact(through: 1, [])) }),
   ]
@@ -162,6 +164,7 @@ extension Writes {
 private func expectRepairComesFirst(on disk: DiskImage) throws {
   for voters: ServerSet in [[1, 2, 3], [1]] {
     let effects = try startupEffects(voters: voters, from: disk)
+    // `.cut` truncates a file.
     guard case .write(.cut(Journal.file, _))? = effects.first, effects.dropFirst().first == .sync else {
       throw Violation(
         .progress(.recovery),

@@ -4,11 +4,17 @@ import LogReplication
 import Snapshots
 import Vocabulary
 
-/// Checks every short sequence of calls to this lesson's components against the expected results in `Tables/`.
+/// Checks every short sequence of calls to this lesson's components against the reference solution's results.
+///
+/// A `query` reads the state, a `step` changes it, and a `call` changes it and returns a result. Their labels are the
+/// keys of the expected results in `Tables`, and `depth` is the length of the longest sequence. `at(1, 2)` is the log
+/// position with term 1 and index 2, written 1.2. By default, `snapshot` and `metadata` describe a snapshot through 1.5
+/// of a cluster of three servers.
 enum ExhaustiveChecks {
   private static func noops(_ count: Int) -> [Entry] { Array(repeating: Entry(term: 1, .noop), count: count) }
 
-  /// A snapshot trigger and the log whose committed bytes it counts.
+  /// A `SnapshotTrigger` and the log whose committed bytes it counts. A snapshot becomes due when they reach `interval`
+  /// or the size of the latest snapshot, whichever is larger.
   private struct TriggerState: Hashable {
     var trigger = SnapshotTrigger(interval: 18, after: .zero)
     var log = Log(noops(6))
@@ -90,6 +96,8 @@ enum ExhaustiveChecks {
       check.query("the bytes of chunk(size: \(size))") { $0.outgoing.chunk(in: 1, number: 1, size: size).data }
     }
     check.query("chunk(size: 2).isLast") { $0.outgoing.chunk(in: 1, number: 1, size: 2).isLast }
+    // `heartbeatPassed` and `acknowledged` return whether a chunk is due. The latter takes the number of bytes that the
+    // follower reports, and the request that it replies to.
     check.call("heartbeatPassed()") { transfer, _ in transfer.send(if: transfer.outgoing.heartbeatPassed()) }
     for bytes in [-1, 0, 1, 2, 4] {
       for isLatest in [true, false] {

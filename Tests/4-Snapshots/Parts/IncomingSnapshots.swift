@@ -4,7 +4,9 @@ import Snapshots
 import Testing
 import Vocabulary
 
-/// Component tests for `IncomingSnapshot` (Figure 13, receiver implementation, steps 2 to 4).
+/// Component tests for `IncomingSnapshot`, which assembles a snapshot from its chunks (Figure 13, receiver
+/// implementation, steps 2 to 4). `at(2, 5)` is the log position with term 2 and index 5, written 2.5. By default, a
+/// snapshot ends at 1.5, and a chunk is from term 3.
 @Suite("Incoming snapshots")
 struct IncomingSnapshots {
   private let data = Array(UInt8(0)..<100)

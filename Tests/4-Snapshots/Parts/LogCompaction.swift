@@ -5,7 +5,8 @@ import Snapshots
 import Testing
 import Vocabulary
 
-/// Component tests for `Log.compact` and `AppendEntries.trimmed` (§7, Figure 12).
+/// Component tests for `Log.compact` and for `AppendEntries.trimmed`, which removes a request's entries up to a log's
+/// base (§7, Figure 12). `at(2, 5)` is the log position with term 2 and index 5, written 2.5.
 @Suite("Log compaction")
 struct LogCompaction {
   /// Returns a log with terms 1, 1, 2, 2, 3 and the given commit index.

@@ -4,7 +4,9 @@ import Snapshots
 import Testing
 import Vocabulary
 
-/// Component tests for `OutgoingSnapshot`, the transfer of a snapshot to one follower (Figure 13).
+/// Component tests for `OutgoingSnapshot`, the transfer of a snapshot to one follower (Figure 13). It measures time in
+/// heartbeat intervals: the leader calls `heartbeatPassed` once per interval, and retransmits the current chunk if that
+/// returns true.
 @Suite("Outgoing snapshots")
 struct OutgoingSnapshots {
   private let data = Array(UInt8(0)..<100)
@@ -12,7 +14,7 @@ struct OutgoingSnapshots {
   /// A new transfer of a 100-byte snapshot to S2, which starts with request 5.
   private var transfer: OutgoingSnapshot { OutgoingSnapshot(of: snapshot(data), to: 2, next: 5) }
 
-  /// Acknowledges more bytes than before, which moves the transfer on to its next chunk.
+  /// Acknowledges more bytes than before in reply to request `number`, which moves the transfer on to its next chunk.
   private func advance(_ transfer: inout OutgoingSnapshot, to bytes: Int, by number: RequestNumber) {
     let start = transfer.offset
     _ = transfer.acknowledged(bytes, by: number)
@@ -191,6 +193,7 @@ struct OutgoingSnapshots {
         \(afterImmediateReply).
         """)
 
+      // `sent` records the number of a request that carries the current chunk.
       transfer.sent(6)
       advance(&transfer, to: 40, by: 6)
       _ = passHeartbeats(60)

@@ -5,7 +5,9 @@ import Snapshots
 import Testing
 import Vocabulary
 
-/// Component tests for `SnapshotStore`, which updates the snapshot and the log together (§7, Figure 13).
+/// Component tests for `SnapshotStore`, which updates the snapshot and the log together (§7, Figure 13). `at(2, 5)` is
+/// the log position with term 2 and index 5, written 2.5. By default, a snapshot ends at 1.5, and a chunk is from term
+/// 3.
 @Suite("Snapshot store")
 struct SnapshotStores {
   private let data = Array(UInt8(0)..<48)
@@ -219,6 +221,7 @@ struct SnapshotStores {
       var log = Log()
       for chunk in tracked(chunks.dropLast()) { _ = store.receive(chunk, &log, into: &effects) }
 
+      // The server is still in term 3, but its log has caught up.
       store.dropObsoleteChunks(in: 3, Log(entries([1, 1, 1, 1, 1]), commitIndex: 5))
       try require(
         store == SnapshotStore(nil), .convention(.installation),

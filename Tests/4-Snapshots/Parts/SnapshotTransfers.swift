@@ -5,7 +5,8 @@ import Snapshots
 import Testing
 import Vocabulary
 
-/// Component tests for `CompactedReplication`, which manages the leader's snapshot transfers (§7).
+/// Component tests for `CompactedReplication`, which manages the leader's snapshot transfers (§7). `at(2, 5)` is the
+/// log position with term 2 and index 5, written 2.5.
 @Suite("Snapshot transfers")
 struct SnapshotTransfers {
   private let data = Array(UInt8(0)..<100)
@@ -307,7 +308,8 @@ struct SnapshotTransfers {
     }
   }
 
-  /// Requires that compaction is postponed for exactly `delay` more heartbeats.
+  /// Requires that compaction is postponed for exactly `delay` more heartbeats. The leader postpones it so that it
+  /// keeps the entries that a follower needs after its snapshot.
   private func expect(delay: Int, _ leader: inout Leader, _ context: String) throws {
     var found = 0
     while leader.replication.delaysCompaction(of: leader.log), found < 100 {

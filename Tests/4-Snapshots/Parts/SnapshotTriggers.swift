@@ -5,7 +5,9 @@ import Snapshots
 import Testing
 import Vocabulary
 
-/// Component tests for `SnapshotTrigger`, which decides when a snapshot is due (§7).
+/// Component tests for `SnapshotTrigger`, which decides when a snapshot is due (§7). Its `interval` is a number of
+/// bytes of committed entries, and `latestSize` is the size of the latest snapshot. `at(2, 5)` is the log position with
+/// term 2 and index 5, written 2.5.
 @Suite("Snapshot trigger")
 struct SnapshotTriggers {
   private let advice = "Check which entries are counted, the threshold in bytes, and when the byte count is reset."
