@@ -8,7 +8,7 @@ import Vocabulary
 /// An attempt is *unknown* if it may or may not have been executed, and `tooEarly` is a temporary refusal.
 @Suite("Retrying admin commands", .deadline)
 struct AdminCallTests {
-  /// The status of a server whose configuration is at index 5.
+  /// The status of a server whose configuration is at index 5, and which knows index `committed` to be committed.
   private func status(
     _ voters: String = "{S1, S2, S3}", leader: String = "S1", term: Int = 1, committed: Int = 5,
     timers: String = "stickiness"
@@ -31,6 +31,7 @@ struct AdminCallTests {
 
   @Test("a wrong password is a refusal only before an unknown attempt", arguments: [false, true])
   func password(mayHaveEffect: Bool) {
+    // `mayHaveEffect` resumes a call after an unknown attempt.
     var call = AdminCall(.change(.add(4)), mayHaveEffect: mayHaveEffect)
     #expect(call.attempt(.failed("wrong password"), .done()) == (mayHaveEffect ? nil : .failed))
   }

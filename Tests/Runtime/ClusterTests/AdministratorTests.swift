@@ -68,6 +68,7 @@ struct AdministratorTests {
     try cluster.run(until: { command.outcome != nil }, "the command to finish")
     #expect(command.outcome == .done("done, the voters are {S1, S2}\n"))
 
+    // A new call resumes one that may have taken effect. It finds S2 among the voters, so a refusal means success.
     var resumedCall = AdminCall(.change(.add(2)), mayHaveEffect: true)
     #expect(resumedCall.receive(status: .done(try cluster.reply(from: 1, to: "RAFT STATUS"))) == .send)
     #expect(resumedCall.receive(result: .failed("no")) == .end(.done("done, the voters are {S1, S2}")))
@@ -105,6 +106,7 @@ struct AdministratorTests {
   @Test("each kind of outcome has its own exit code")
   func outcomes() throws {
     let terminal = Terminal { _, _ in }
+    // `tooEarly` is a temporary refusal.
     for (outcome, code) in [
       (.done(), nil), (.failed("x"), 1), (.tooEarly("x"), 70), (.unknown("x"), 75),
     ] as [(AdminResult, Int32?)] {

@@ -4,8 +4,8 @@ import Vocabulary
 
 @testable import Cluster
 
-/// A server is *busy* if it needs more than an election timeout to apply its log, and *ready* otherwise. A busy server
-/// makes a poor leader, because it cannot serve clients until it has caught up.
+/// A server is *busy* if it needs more than an election timeout to apply its log, and then makes a poor leader,
+/// because it cannot serve clients until it has caught up.
 @Suite("Servers with unapplied entries", .deadline, .serialized, .blocking)
 struct BacklogTests {
   /// A cluster that S1 leads, in which some servers are busy for an hour.
@@ -24,7 +24,7 @@ struct BacklogTests {
     return cluster
   }
 
-  @Test("a backlog is measured in time, and a report of it expires")
+  @Test("a backlog is measured in time, and a peer's report that it is busy expires")
   func estimate() {
     var backlog = ApplyBacklog(NodeConfiguration.settings.election)
     backlog.recordWork(entries: 0, in: .milliseconds(10))
@@ -52,7 +52,7 @@ struct BacklogTests {
     #expect(try cluster.reply(from: 1, to: "INCR n") == ":2" && cluster.leader == leader)
   }
 
-  @Test("a transfer does not block writes for a ready server that lacks much of the log")
+  @Test("a transfer does not block writes for a server that is not busy but lacks much of the log")
   func laggingSuccessor() throws {
     let cluster = try makeCluster(busy: [2])
     // A server in quarantine stays connected, but accepts no entries.
@@ -63,7 +63,7 @@ struct BacklogTests {
     #expect(try cluster.reply(from: 1, to: "RAFT TRANSFER") == "-TRYAGAIN {S2} must first apply a backlog of entries")
   }
 
-  @Test("a ready server wins an election, and a busy one if none is ready", arguments: [[2], [2, 3]] as [ServerSet])
+  @Test("a busy server wins an election only if no other can", arguments: [[2], [2, 3]] as [ServerSet])
   func election(busy: ServerSet) throws {
     let cluster = try makeCluster(busy: busy)
     cluster.kill(1)

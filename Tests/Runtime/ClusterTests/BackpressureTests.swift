@@ -68,6 +68,7 @@ struct BackpressureTests {
     let hosted = try #require(cluster.nodes[id]).servers[0]
     try cluster.run(
       until: {
+        // Pretend that entries are waiting to be applied, and that they have grown by this many bytes.
         hosted.hasWork = true
         hosted.backlog.growth = 1 << 26
         return condition()

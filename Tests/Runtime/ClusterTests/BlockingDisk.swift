@@ -3,16 +3,15 @@ import FileDisk
 import Foundation
 import Synchronization
 
-/// A real disk that blocks snapshot writes until `release` is called.
+/// A real disk that blocks snapshot writes until `unblockSnapshotWrites` is called.
 final class BlockingDisk: Sendable {
   private let blocked = Atomic(false)
   private let gate = DispatchSemaphore(value: 0)
 
-  /// Whether a snapshot write has started, and so has blocked.
-  var isBlocked: Bool { blocked.load(ordering: .relaxed) }
+  var isSnapshotWriteBlocked: Bool { blocked.load(ordering: .relaxed) }
 
   /// Unblocks this write and all later ones.
-  func release() { gate.signal() }
+  func unblockSnapshotWrites() { gate.signal() }
 
   var calls: SystemCalls {
     var calls = SystemCalls.posix

@@ -4,15 +4,15 @@ import Vocabulary
 
 @testable import Cluster
 
-/// A client adopts the identity of one cluster and refuses servers of any other. The *founders* are a cluster's initial
-/// servers, and their random folder numbers identify it. An *unrelated* server belongs to another cluster with the same
-/// name.
+/// A client adopts the identity of one cluster and refuses servers of any other. Each data folder has a random number,
+/// and those of the founders identify the cluster. An *unrelated* server belongs to another cluster with the same name.
 @Suite("How a client identifies its cluster", .deadline, .serialized, .blocking)
 struct ClientIdentityTests {
   private let cluster: TestCluster
 
   init() throws { cluster = try TestCluster.onTestClock(of: 3, startingServers: false) }
 
+  /// What a new client knows: the addresses of `ids`, the kind of service, and any server in its own process.
   private func makeKnownCluster(
     _ ids: ServerSet = [1, 2, 3], as kind: ServiceKind = .keyValue, localServer: ServerID? = nil
   ) -> KnownCluster {
@@ -61,7 +61,7 @@ struct ClientIdentityTests {
     try cluster.start(3)
     try cluster.awaitReplication()
 
-    for id in [1, 2] as ServerSet { try cluster.destroy(id) }
+    for id in [1, 2] as ServerSet { try cluster.killAndDeleteFolder(of: id) }
     try cluster.awaitNoLeader()
     #expect(try cluster.adminCommand(3, "RESET 3") == "OK")
 
@@ -83,6 +83,7 @@ struct ClientIdentityTests {
     for (id, folder) in [(3, 9), (1, 7), (2, 7)] as [(ServerID, UInt64)] {
       let identity = ClusterIdentity(founders: [1], folders: [1: folder], isEstablished: true)
       introductions[id] = ServerIntroduction(server: id, service: .keyValue, takesBatches: true, identity: identity)
+      // Each server introduces itself when the client connects. `awaiting` counts those that have not yet.
       knownCluster.chooseIdentity(among: introductions, awaiting: 3 - introductions.count)
       chosenFolders.append(knownCluster.identity?.folders[1])
     }
@@ -106,7 +107,8 @@ struct ClientIdentityTests {
   }
 
   @Test(
-    "a client follows a server that has moved, although one list is stale", arguments: [[1], [1, 3]] as [ServerSet])
+    "a client follows a server that has moved, although one server advertises its old address",
+    arguments: [[1], [1, 3]] as [ServerSet])
   func moved(given: ServerSet) throws {
     for id in cluster.servers { try cluster.start(id) }
     let client = ServerConnections(to: makeKnownCluster(given))

@@ -14,7 +14,7 @@ struct ClusterLoadTests {
     // The clock advances only as the servers run, so a busy machine cannot cause an election.
     let clock = TestClock()
     let cluster = try TestCluster(of: 3, proxying: 3, clock: clock, tick: .milliseconds(2))
-    let link = try #require(cluster.link)
+    let proxy = try #require(cluster.proxy)
     cluster.kill(3)
     let client = try cluster.connect(to: 1)
     let keyCount = 40
@@ -31,21 +31,21 @@ struct ClusterLoadTests {
 
     let term = cluster.nodes[1]?.server.status.term
     let start = clock.now()
-    let bytesBefore = link.forwardedBytes
+    let bytesBefore = proxy.forwardedBytes
     try cluster.start(3)
     try cluster.run(
-      until: { link.forwardedBytes > bytesBefore + keyCount * valueSize * 2 / 3 }, "two thirds of the snapshot")
+      until: { proxy.forwardedBytes > bytesBefore + keyCount * valueSize * 2 / 3 }, "two thirds of the snapshot")
 
-    // Healing a cut link drops its connections.
-    link.requests = .cut
-    link.heal()
+    // The other servers reach S3 through the proxy. Cutting and healing it drops their connections.
+    proxy.requests = .cut
+    proxy.heal()
     #expect(try cluster.reply(to: "SET a 1", of: client) == "+OK")
     try cluster.run(until: { cluster.nodes[3]?.server.base.index.number ?? 0 > 0 }, "S3 to install the snapshot")
 
     // At the configured rate, the whole snapshot takes one second.
     #expect(clock.now() - start > .milliseconds(800))
     #expect(
-      link.forwardedBytes - bytesBefore < keyCount * valueSize * 4 / 3,
+      proxy.forwardedBytes - bytesBefore < keyCount * valueSize * 4 / 3,
       "Expected the transfer to resume, but it restarted.")
     #expect(cluster.nodes[1]?.server.status.term == term)
   }
@@ -64,7 +64,7 @@ struct ClusterLoadTests {
     try cluster.start(3)
     // The leftover file of an earlier attempt, which could not be removed.
     try Data(repeating: 1, count: 100_000).write(to: cluster.folder(of: 3).appending(path: "journal.prepared"))
-    try cluster.run(until: { disk.isBlocked }, "S3 to start writing the snapshot")
+    try cluster.run(until: { disk.isSnapshotWriteBlocked }, "S3 to start writing the snapshot")
     #expect(cluster.nodes[3]?.status.text.contains("snapshot_status:loading") == true)
 
     for _ in 1...3 {
@@ -81,7 +81,7 @@ struct ClusterLoadTests {
     #expect(cluster.nodes[3]?.server.base.index == .zero)
 
     let term = try #require(cluster.nodes[3]?.server.status.term)
-    disk.release()
+    disk.unblockSnapshotWrites()
     try cluster.run(
       until: {
         let server = try #require(cluster.nodes[3]?.server)
@@ -99,6 +99,7 @@ struct ClusterLoadTests {
   @Test("100 groups on three servers share each server's ports and thread")
   func groups() throws {
     let cluster = try TestCluster(of: 3, groups: 100, clock: TestClock(), tick: .milliseconds(10))
+    // For each group, the leader that this server is or follows.
     func leaders(knownTo id: ServerID) -> [ServerID?] {
       cluster.nodes[id]?.servers.map { $0.server.status.isLeader ? id : $0.server.status.role.followed } ?? []
     }
@@ -176,6 +177,7 @@ struct ClusterLoadTests {
     #expect(try cluster.reply(to: .respArray("MSET", "big", value, "small", "y"), of: lightClient) == "+OK")
     heavyClient.sendWithoutReading("GET big", times: 100)
     for _ in 1...50 { #expect(try cluster.reply(to: "GET small", of: lightClient) == "y") }
+    // The backlog is the size of the unsent replies, in bytes.
     let backlog = try #require(cluster.nodes[1]).clients.backlog
     #expect(
       (4 << 20...6 << 20).contains(backlog), "Expected the server to stop executing commands at the backlog limit.")
@@ -217,7 +219,7 @@ struct ClusterLoadTests {
       }, "the client to be evicted")
   }
 
-  @Test("clients beyond the connection limit wait for a free slot")
+  @Test("clients beyond the connection limit wait until another disconnects")
   func maxClients() throws {
     let cluster = try TestCluster(of: 1)
     let firstClient = try cluster.connect(to: 1)
@@ -235,6 +237,7 @@ struct ClusterLoadTests {
   func settings() throws {
     let cluster = try TestCluster(of: 1)
     let client = try cluster.connect(to: 1)
+    // `spare_delay` postpones entries to the followers that the quorum does not need.
     for (command, reply) in [
       ("SET snapshot_rate 1000", "OK"),
       ("SET snapshot_rate 0", "-ERR snapshot_rate must be between 1 and 1000000000000, not 0"),

@@ -270,8 +270,8 @@ struct ClusterTests {
     // The replies would total 1 GB.
     client.sendWithoutReading("GET a", times: 20_000)
     for _ in 1...200 { #expect(try cluster.reply(to: "PING", of: otherClient) == "+PONG") }
-    let backlog = try #require(cluster.nodes[1]).clients.backlog
-    #expect((1...30_000_000).contains(backlog), "\(backlog) bytes")
+    let unsentBytes = try #require(cluster.nodes[1]).clients.backlog
+    #expect((1...30_000_000).contains(unsentBytes), "\(unsentBytes) bytes")
   }
 
   @Test("all servers restart from their data folders")

@@ -6,7 +6,7 @@ import Testing
 
 @testable import raft
 
-/// The output of `lab cluster`, its options, and its endurance check.
+/// The output of `lab cluster`, its options, and its endurance check, a soak test for leaks.
 @Suite("Cluster commands", .deadline)
 struct CommandTests {
   private static let status = "# Raft\r\nrole:leader\r\nterm:5\r\ncommit_index:1234\r\n"
@@ -34,6 +34,7 @@ struct CommandTests {
   @Test("a local cluster restarts with every server that has data in its folder")
   func existingServers() throws {
     let folder = FileManager.default.temporaryDirectory.appending(path: "kept-\(UUID())")
+    // `count` returns the number of servers to start, given the number that the user has requested, if any.
     #expect(try LocalFolders(in: folder).count(nil) == 3)
     try FileManager.default.createDirectory(at: folder.appending(path: "S5"), withIntermediateDirectories: true)
     defer { try? FileManager.default.removeItem(at: folder) }

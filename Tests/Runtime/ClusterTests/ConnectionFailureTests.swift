@@ -4,7 +4,8 @@ import Vocabulary
 
 @testable import Cluster
 
-/// `processes.py` has the cases that need a hosts file, and the warnings about addresses.
+/// The script `processes.py`, which tests real processes, has the cases that need a hosts file
+/// and the warnings about addresses.
 @Suite("Connections that fail", .deadline, .serialized, .blocking)
 struct ConnectionFailureTests {
   @Test("a failure is logged with its address and cause, once for each outage")

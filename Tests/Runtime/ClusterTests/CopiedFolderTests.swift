@@ -6,9 +6,9 @@ import Vocabulary
 
 @testable import Cluster
 
-/// A copied data folder may lack votes and entries that its server has acknowledged. A server that starts from one is
-/// in *quarantine*: it does not vote until it has compared logs with enough peers. A *reset* (`RAFT RESET`) forces a
-/// new configuration on a cluster without a quorum. A *duplicate* is a second process with an existing server's ID.
+/// A copied data folder may lack votes and entries that its server has acknowledged, so a server that starts from one
+/// does not vote until it has compared logs with enough peers. A *duplicate* is a second process with an existing
+/// server's ID.
 @Suite("Copied folders and duplicate servers", .deadline, .serialized, .blocking)
 struct CopiedFolderTests {
   /// Three servers that have stored a key. S3 is stopped and has a backup.
@@ -51,7 +51,7 @@ struct CopiedFolderTests {
     #expect(try cluster.adminCommand(1, "REMOVE 2").hasPrefix("done"))
     for id in [2, 4] as ServerSet { cluster.kill(id) }
 
-    try cluster.restore(3)
+    try cluster.restoreFolder(of: 3)
     try cluster.start(3, withAddressesOf: [1, 2, 3])
     try cluster.awaitLogLine("S3 is in quarantine, waiting to hear from {S4}")
     #expect(cluster.nodes[3]?.status.text.contains("quarantined:1\r\nquarantine_waits_for:{S4}\r\n") == true)
@@ -72,7 +72,7 @@ struct CopiedFolderTests {
       #expect(try cluster.adminCommand(1, "ADD \(id.number)").hasPrefix("done"))
     }
     for id in [4, 5] as ServerSet { cluster.kill(id) }
-    try cluster.restore(3)
+    try cluster.restoreFolder(of: 3)
     try cluster.start(3)
     try cluster.awaitLogLine("S3 is in quarantine, waiting to hear from {S4, S5}")
   }
@@ -81,7 +81,7 @@ struct CopiedFolderTests {
   func resetInQuarantine() throws {
     let cluster = try makeCluster()
     cluster.kill(2)
-    try cluster.restore(3)
+    try cluster.restoreFolder(of: 3)
     try cluster.start(3)
     try cluster.awaitNoLeader()
     #expect(try cluster.adminCommand(1, "RESET 1 3") == "OK")
@@ -94,6 +94,7 @@ struct CopiedFolderTests {
   func savedAddresses() throws {
     let cluster = try makeCluster()
     try cluster.start(3)
+    // The duplicate has the ID 3, but the test addresses it as 9.
     try cluster.startDuplicate(3, alias: 9, withAddressesOf: [], from: cluster.backup(of: 3))
     #expect(cluster.nodes[9]?.network.known == [3])
     #expect(try cluster.adminCommand(9, "RESET 3") == "OK")
@@ -134,7 +135,7 @@ struct CopiedFolderTests {
   @Test("a server that release 1179732d stopped because of a duplicate's reset starts again")
   func stoppedByOldRelease() throws {
     let cluster = try makeCluster()
-    try cluster.editRecord(of: 3) {
+    try cluster.editOwnerFile(of: 3) {
       $0.reasonToStop = "S3 was excluded when the cluster was reset, so its log may conflict with the cluster's log"
     }
     try cluster.start(3)
@@ -145,7 +146,7 @@ struct CopiedFolderTests {
   func falseClaim(afterRestart: Bool) throws {
     let cluster = try makeCluster()
     // A watermark records how far a peer's log has reached. A peer that starts below it must have lost data.
-    try cluster.editRecord(of: 3) { record in
+    try cluster.editOwnerFile(of: 3) { record in
       for id in [1, 2] as ServerSet { record.watermarks[id] = [0: Watermark(term: 50, index: 50)] }
     }
     for id in [1, 2] as ServerSet where afterRestart {
@@ -184,8 +185,9 @@ struct CopiedFolderTests {
 
   // MARK: Verifying and restoring
 
-  private func readBackup(_ folder: URL, trusting: Bool = false) throws -> Backup {
-    try Backup(try TestCluster.contents(of: folder).mapValues(Array.init), in: folder.path, trusting: trusting)
+  /// Reads a backup with all checks, some of which `trusting` would skip.
+  private func readBackup(_ folder: URL) throws -> Backup {
+    try Backup(try TestCluster.contents(of: folder).mapValues(Array.init), in: folder.path, trusting: false)
   }
 
   @Test("a restored backup is a separate cluster that can reuse the old IDs", arguments: [false, true])

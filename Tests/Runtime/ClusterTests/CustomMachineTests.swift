@@ -106,7 +106,7 @@ final class CustomMachineTests {
     #expect(node.server().server.service.machine.serialized == [7, 7, 7])
   }
 
-  @Test("only a RaftNode accepts admin commands on the server port")
+  @Test("a node without the RaftNode API refuses admin commands from a client on its peer port")
   func administration() throws {
     var logLines: [String] = []
     let node = try Node<Server<Echo>>(configuration) { logLines.append($0) }
@@ -183,6 +183,7 @@ final class CustomMachineTests {
     do {
       let node = try Node<Server<Machine>>(configuration) { _ in }
       let status = node.server().status
+      // A session is identified by the index of the entry that opens it.
       let session = status.last.index.next
       _ = node.propose(entry(.open, number: 1), expecting: status.term)
       _ = node.propose(entry(.command(command, in: session), number: 2), expecting: status.term)

@@ -11,7 +11,8 @@ import Vocabulary
 /// that they can share one sync.
 @Suite("Data folders and startup options", .deadline, .serialized, .blocking)
 struct DataFolderTests {
-  /// One stopped server with three groups, which has stored a key and recorded its progress in `owner`.
+  /// One stopped server with three groups, which has stored a key and recorded in `owner` how far its logs have
+  /// reached.
   private func makeStoppedCluster(storing value: String = "precious") throws -> TestCluster {
     let clock = TestClock()
     let cluster = try TestCluster(of: 1, groups: 3, clock: clock)
@@ -108,11 +109,10 @@ struct DataFolderTests {
     #expect(try startupError(cluster) { $0.trustsFolder = true }.contains("use a newer release"))
   }
 
-  @Test("a trusted folder opens with its data even if the owner file is missing")
+  @Test("with --trust-folder, a folder opens with its data even if the owner file is missing")
   func trusted() throws {
     let cluster = try makeStoppedCluster()
     try FileManager.default.removeItem(at: cluster.folder(of: 1).appending(path: "owner"))
-    // `--trust-folder` overrides the check.
     try cluster.start(1) { $0.trustsFolder = true }
     #expect(try cluster.reply(from: 1, to: "GET a") == "precious")
   }
@@ -131,7 +131,7 @@ struct DataFolderTests {
     #expect(reason.contains("\"\(file)\" was written by a newer version") && !reason.contains("damaged"), "\(reason)")
   }
 
-  @Test("a trusted folder that contains only a format 1 journal is upgraded")
+  @Test("with --trust-folder, a folder that contains only a format 1 journal is upgraded")
   func format1Journal() throws {
     let cluster = try TestCluster(of: 1, startingServers: false)
     let journal = cluster.folder(of: 1).appending(path: "journal")
@@ -194,6 +194,7 @@ struct DataFolderTests {
 
   @Test("format 1 is readable even if the cluster name contains a line break")
   func oldNames() throws {
+    // The last line of `owner` is the random number of the server's folder, and `others` has those of its peers.
     let record = try FolderRecord.format1(owner: Array("S2 of a\nb\n77".utf8), others: Array("1 5\n".utf8))
     #expect(record.server == 2 && record.cluster == "a\nb" && record.folders == [1: 5, 2: 77])
   }

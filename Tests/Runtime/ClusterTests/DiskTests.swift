@@ -16,7 +16,7 @@ struct DiskTests {
     for number in 1...50 {
       let syncsBefore = disks.map { $0.syncs }
       #expect(try cluster.reply(to: "SET a \(number)", of: client) == "+OK")
-      let syncedCount = zip(disks, syncsBefore).count { $0.syncs > $1 && !$0.isDirty }
+      let syncedCount = zip(disks, syncsBefore).count { $0.syncs > $1 && !$0.hasUnsyncedWrites }
       try #require(
         syncedCount > count / 2,
         "Expected a majority to sync command \(number), but only \(syncedCount) of \(count) servers did."
@@ -30,6 +30,7 @@ struct DiskTests {
     let configuration = Configuration(groups: [[1]], learners: [2])
     let (server, effects) = try TestCluster.Server.boot(
       1, in: configuration, settings: NodeConfiguration.settings, from: DiskImage())
+    // The wrapper queues the events and effects of the server of group 0.
     let hosted = HostedServer(of: 0, server, effects)
     // The host performs the `early` effects before its sync, and the `rest` after it.
     #expect(hosted.takeEffects().early.isEmpty, "Expected no early sends before the term is durable.")
@@ -37,9 +38,9 @@ struct DiskTests {
 
     hosted.requests = [(Request(number: 1, .open), from: 7), (Request(number: 1, .open), from: 8)]
     hosted.handleRequests()
-    let schedule = hosted.takeEffects()
-    #expect(schedule.early.count == 1)
-    let delayedRequests = schedule.rest.filter { if case .send(.appendEntries, _) = $0 { true } else { false } }
+    let orderedEffects = hosted.takeEffects()
+    #expect(orderedEffects.early.count == 1)
+    let delayedRequests = orderedEffects.rest.filter { if case .send(.appendEntries, _) = $0 { true } else { false } }
     #expect(
       delayedRequests.count == 1,
       "Expected the second request to wait for the sync, because it reports the first entry as committed.")
@@ -74,7 +75,7 @@ struct DiskTests {
     let client = try cluster.connect(to: 1)
     #expect(try cluster.reply(to: "SET a 1", of: client) == "+OK")
 
-    try cluster.destroy(2)
+    try cluster.killAndDeleteFolder(of: 2)
     // The other servers remember S2's original folder, even after a restart.
     for id in [1, 3] as [ServerID] {
       cluster.kill(id)
@@ -89,7 +90,7 @@ struct DiskTests {
     #expect(try cluster.reply(to: "RAFT REMOVE 2", of: otherClient).hasPrefix("done"))
 
     // The ID stays unusable after the removal, because a member that was down might not know about the removal.
-    try cluster.destroy(2)
+    try cluster.killAndDeleteFolder(of: 2)
     try cluster.startJoining(2)
     #expect(try cluster.awaitStopReason(of: 2).contains("an unused --id"))
 

@@ -23,7 +23,7 @@ struct FailedSnapshotTests {
   func retry(fault: SmallDisk.Fault) throws {
     let cluster = try TestCluster(of: 1, on: [disk.calls], clock: clock)
     #expect(try cluster.reply(from: 1, to: "SET a 1") == "+OK")
-    disk.fault = fault
+    disk.snapshotFault = fault
     #expect(try cluster.reply(from: 1, to: "RAFT SNAPSHOT").hasPrefix("-ERR S1 keeps its log"))
     #expect(cluster.logLines.last?.hasPrefix("warning: S1 keeps its log") == true)
     #expect(cluster.logLines.last?.contains("restart") == false)
@@ -32,7 +32,7 @@ struct FailedSnapshotTests {
     for number in 2...20 { #expect(try cluster.reply(from: 1, to: "INCR a") == ":\(number)") }
     #expect(disk.failedAttempts == 1, "Expected a pause before the next attempt.")
 
-    disk.fault = nil
+    disk.snapshotFault = nil
     clock.advance(by: .seconds(5))
     try cluster.run(until: { cluster.nodes[1]?.server.base != .origin }, "the next attempt")
     #expect(try cluster.reply(from: 1, to: "INFO").contains("snapshot_failed:0"))
@@ -45,7 +45,7 @@ struct FailedSnapshotTests {
   func deletion() throws {
     let cluster = try TestCluster(of: 1, on: [disk.calls], clock: clock)
     for number in 1...10 { #expect(try cluster.reply(from: 1, to: .respArray("SET", "k\(number)", value)) == "+OK") }
-    disk.free = 1_500_000
+    disk.freeBytes = 1_500_000
     #expect(try cluster.reply(from: 1, to: "RAFT SNAPSHOT").contains("but there are only 1500000"))
     for number in 2...10 { #expect(try cluster.reply(from: 1, to: "DEL k\(number)") == ":1") }
     #expect(try cluster.reply(from: 1, to: "RAFT SNAPSHOT") == "OK")
@@ -56,11 +56,11 @@ struct FailedSnapshotTests {
   func lowDiskSpace() throws {
     let cluster = try TestCluster(of: 1, on: [disk.calls], clock: clock, tick: .milliseconds(10))
     // A server keeps a reserve of 64 MiB free.
-    disk.free = 1 << 26
+    disk.freeBytes = 1 << 26
     try cluster.run(eventLoopTurns: 20)
     #expect(try cluster.reply(from: 1, to: "MSET a 1 b 2") == "+OK")
 
-    disk.free -= 1
+    disk.freeBytes -= 1
     try cluster.awaitLogLine("warning: S1 is low on disk space")
     let lastPosition = cluster.nodes[1]?.server.status.last
     #expect(try cluster.reply(from: 1, to: "SET a 3").hasPrefix("-OOM the disk is nearly full"))
@@ -68,7 +68,7 @@ struct FailedSnapshotTests {
     #expect(try cluster.reply(from: 1, to: "GET a") == "1")
     #expect(try cluster.reply(from: 1, to: "DEL b") == ":1")
 
-    disk.free = SmallDisk.capacity
+    disk.freeBytes = SmallDisk.capacity
     try cluster.awaitLogLine("S1 is no longer low on disk space")
     #expect(try cluster.reply(from: 1, to: "SET a 3") == "+OK")
   }
@@ -83,11 +83,11 @@ struct FailedSnapshotTests {
       client.sendWithoutReading("INCR n", times: 1)
       try cluster.run(eventLoopTurns: 3)
     }
-    disk.free = 1 << 20
+    disk.freeBytes = 1 << 20
     try cluster.awaitLogLine("S1 is low on disk space")
     try cluster.start(2)
     try cluster.run(until: { clients.count { $0.pollReplyCount() > 0 } == 10 }, "all replies")
-    // Two calls were already in flight.
+    // Two of the commands were already in flight.
     #expect(clients.count { $0.takeReply().hasPrefix("-OOM") } == 8)
   }
 
@@ -98,21 +98,21 @@ struct FailedSnapshotTests {
     calls.space = disk.calls.space
     let cluster = try TestCluster(
       of: 3, on: id == 1 ? [calls] : [.posix, calls], clock: clock, tick: .milliseconds(10))
-    defer { withExtendedLifetime(cluster) { blockingDisk.release() } }
+    defer { withExtendedLifetime(cluster) { blockingDisk.unblockSnapshotWrites() } }
     #expect(try cluster.makeLeader(1, thenSend: "SET n 0") == "+OK")
     cluster.nodes[id]?.execute(.snapshot, in: 0, from: 1)
-    try cluster.run(until: { blockingDisk.isBlocked }, "the snapshot to begin")
+    try cluster.run(until: { blockingDisk.isSnapshotWriteBlocked }, "the snapshot to begin")
     #expect(try cluster.reply(from: 3, to: "INCR n") == ":1")
     try cluster.awaitReplication()
 
-    disk.free = 1 << 25
+    disk.freeBytes = 1 << 25
     let lastPosition = cluster.nodes[id]?.server.status.last
     let client = try cluster.connect(to: 3)
     client.send("INCR n")
     _ = client.pollReplyCount()
     try cluster.run(eventLoopTurns: 50)
     #expect(cluster.nodes[id]?.server.status.last == lastPosition)
-    blockingDisk.release()
+    blockingDisk.unblockSnapshotWrites()
     try cluster.run(until: { client.pollReplyCount() > 0 }, "the write")
     #expect(client.takeReply() == ":2")
     try cluster.awaitReplication()
@@ -131,7 +131,7 @@ struct FailedSnapshotTests {
     defer { withExtendedLifetime(cluster) { _ = gate.signal() } }
     try cluster.run(until: { node.servers[0].snapshots.job == nil }, "the snapshot to end")
 
-    disk.free = 1 << 25
+    disk.freeBytes = 1 << 25
     let client = try cluster.connect(to: 1)
     client.sendWithoutReading("DEL a", times: 1)
     try cluster.run(eventLoopTurns: 50)
@@ -148,14 +148,14 @@ struct FailedSnapshotTests {
     #expect(try cluster.makeLeader(1, thenSend: "SET a 1") == "+OK")
     #expect(try cluster.reply(from: 1, to: "RAFT SNAPSHOT") == "OK")
     let term = cluster.nodes[1]?.server.status.term
-    disk.fault = .write
+    disk.snapshotFault = .write
     try cluster.start(3)
     try cluster.awaitLogLine("warning: S3 keeps its log")
     try cluster.run(eventLoopTurns: 300)
     #expect(disk.failedAttempts == 1 && !exists(preparedJournal(of: 3, in: cluster)))
     #expect(try cluster.reply(from: 3, to: "INCR a") == ":2")
 
-    disk.fault = nil
+    disk.snapshotFault = nil
     try cluster.awaitReplication()
     #expect(cluster.nodes[3]?.server.status.term == term)
     #expect(try cluster.reply(from: 3, to: "INFO").contains("snapshot_failed:0"))
@@ -168,7 +168,7 @@ struct FailedSnapshotTests {
     cluster.kill(3)
     #expect(try cluster.makeLeader(1, thenSend: "SET a 1") == "+OK")
     #expect(try cluster.reply(from: 1, to: "RAFT SNAPSHOT") == "OK")
-    disk.fault = .write
+    disk.snapshotFault = .write
     try cluster.start(3)
     try cluster.awaitLogLine("warning: S3 keeps its log")
     cluster.nodes[3]?.servers[0].snapshots.installationRetry = clock.now() + .seconds(1_000_000)

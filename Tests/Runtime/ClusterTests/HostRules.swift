@@ -5,8 +5,9 @@ import Vocabulary
 /// Raft's invariants as they can be seen from outside a host: in the messages that leave, the entries that are applied,
 /// and the bytes on the disks.
 ///
-/// The rules of a `CheckedCluster` compare each event with its effects, which group commit separates. These rules hold
-/// whatever the order of the effects. They need syncs that take time, so that a sync is always the last effect of a step.
+/// The simulator's usual checks (`CheckedCluster`) compare each event with its effects, but group commit delays effects
+/// so that several events share one sync. These rules hold whatever the order of the effects. They need syncs that take
+/// time, so that a sync is always the last effect of a step.
 struct HostRules {
   struct RuleViolation: Error, CustomStringConvertible {
     let rule: String
@@ -27,6 +28,7 @@ struct HostRules {
     durable[id] = try Recovery(of: world.disk(of: id).files()[Journal.file]).state
   }
 
+  /// Checks one step: an event at one server, its effects, and the server's status `before` and `after` it.
   mutating func check(_ step: Step, in world: World) throws {
     let id = step.server
     let stepConfigurations = [step.before?.configuration, step.after?.configuration]
@@ -47,11 +49,11 @@ struct HostRules {
     if !condition { throw RuleViolation(rule: rule, description: "\(rule): \(details())") }
   }
 
-  /// Checks that everything that a message promises is already durable at its sender.
+  /// Checks that everything that a message depends on is already durable at its sender.
   private mutating func check(_ message: Message, of id: ServerID) throws {
     let disk = durable[id] ?? PersistentState()
     var isDurable = disk.term >= message.term
-    // A later term in the same group of events may have replaced the vote, or the entries.
+    // A later event that shares the sync may have raised the term, and replaced the vote or the entries.
     let isCurrent = disk.term == message.term
     switch message {
     case .requestVote, .requestVoteInTransfer: isDurable = isDurable && (!isCurrent || disk.vote == id)

@@ -13,21 +13,21 @@ struct HostRun {
     var crashesAfterEarlySend = 0
     /// The number of syncs that covered several events.
     var sharedSyncs = 0
-    var calls = 0
+    var completedCalls = 0
     var snapshots = 0
-    var changes = 0
+    var membershipChanges = 0
 
     mutating func add(_ run: HostRun) {
       earlySends += run.counts.earlySends
       crashesAfterEarlySend += run.counts.crashesAfterEarlySend
       sharedSyncs += run.counts.sharedSyncs
-      calls += run.simulation.clients.ended
+      completedCalls += run.simulation.clients.ended
       snapshots += run.simulation.world.coverage[.snapshot]
-      changes += run.simulation.world.outcomes.count
+      membershipChanges += run.simulation.world.outcomes.count
     }
   }
 
-  private var simulation: Simulation<TestCluster.UnpacedServer>
+  private var simulation: Simulation<TestCluster.ServerForSimulator>
   private var rules = HostRules()
   private var counts = Counts()
   private let usesLeases: Bool
@@ -38,7 +38,7 @@ struct HostRun {
     Settings(snapshots: SnapshotSettings(interval: 6000, chunkSize: 2048), reads: ReadSettings(mode: mode))
   }
 
-  init(seed: UInt64, _ schedule: @escaping SimulatedHostTests.Schedule) {
+  init(seed: UInt64, _ effectOrder: @escaping SimulatedHostTests.EffectOrder) {
     // A sole voter commits without its followers, which is where sending early is most delicate.
     let voters = ServerSet(first: [1, 3, 2][Int(seed % 3)])
     usesLeases = seed % 2 == 0
@@ -46,13 +46,15 @@ struct HostRun {
       servers: 4, configuration: Configuration(voters: voters),
       settings: Self.settings(usesLeases ? .lease : .readIndex),
       seed: seed)
+    // With group commit, a group of events shares one sync.
     simulation.world.groupCommit = true
-    simulation.world.groupSchedule = schedule
-    simulation.add((1...5).map { _ in TestCluster.UnpacedServer.Client(of: voters, ServiceSettings()) })
+    simulation.world.groupSchedule = effectOrder
+    simulation.add((1...5).map { _ in TestCluster.ServerForSimulator.Client(of: voters, ServiceSettings()) })
   }
 
   /// Runs for three seconds with faults, heals them, and checks that all calls complete and are linearizable.
   mutating func execute() throws {
+    // Pick a random mix of faults. `disturb` injects one of them, but leaves crashes and restarts to its caller.
     var faults = simulation.world.drawFaults()
     // Leases require bounded clock drift.
     if usesLeases { faults.disturbances.removeAll { $0 == .wrongClock } }
@@ -82,7 +84,7 @@ struct HostRun {
       throw HostRules.RuleViolation(
         rule: "Every call completes", description: "\(pending) calls are pending after the faults")
     }
-    try RedisModel.check(simulation)
+    try RedisModel.checkLinearizability(of: simulation)
   }
 
   private mutating func applyRandomAction() throws {
@@ -105,6 +107,7 @@ struct HostRun {
   private mutating func setDiskFaults(of id: ServerID, failingAfter operations: Int? = nil) {
     var faults = MemoryDisk.Faults()
     faults.tearsWrites = true
+    // A crash can lose any of the unsynced writes, and not only the latest.
     faults.forgetsAnyWrite = true
     faults.operationsBeforeFailure = operations
     faults.syncTime = .milliseconds(1) ... .milliseconds(12)
@@ -140,6 +143,7 @@ struct HostRun {
     // Effects that follow a sync are never the first of their group.
     guard events > 0, case .send(.appendEntries, _)? = step.effects.first else { return }
     if isSynced { counts.earlySends += 1 }
+    // A server that crashed during the step has no status after it.
     if step.after == nil { counts.crashesAfterEarlySend += 1 }
   }
 }

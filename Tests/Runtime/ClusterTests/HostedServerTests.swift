@@ -97,6 +97,7 @@ struct HostedServerTests {
     var hosted = Hosted(of: 0, server, effects, settings: settings)
     discardEffectsAndSync(&hosted)
 
+    // The result is whether a snapshot can begin. `lastStart` is the commit index at which the previous one began.
     #expect(!hosted.updateSnapshotWork(at: .now))
     hosted.snapshots.lastStart = .zero
     #expect(hosted.updateSnapshotWork(at: .now) == isEnabled)
@@ -106,6 +107,7 @@ struct HostedServerTests {
   func resetAtTimeout() throws {
     let survivor = try start(1, in: Configuration(voters: [1, 2, 3]))
     survivor.timers = [.election: .now]
+    // The reset makes S1 the only voter.
     let (_, resetEffects) = survivor.server.resetPeers(to: [1])
     survivor.effects.add(resetEffects)
     let term = survivor.server.status.term
@@ -138,14 +140,15 @@ struct HostedServerTests {
     let leader = try start(1, in: Configuration(groups: [[1]], learners: [2]))
     let request = Message.appendEntries(
       AppendEntries(term: leader.server.status.term, previous: .origin, commitIndex: .zero))
+    // A lease starts when its timer, such as `.firstLease`, is armed.
     leader.effects.add([
       .write(.bytes([1], of: "journal", at: 0)), .sync, .send(request, to: 2),
       .arm(.firstLease, .seconds(1) ... .seconds(1)), .send(request, to: 3),
     ])
 
     // The host performs the `early` effects before its sync, and the `rest` after it.
-    let schedule = leader.takeEffects()
-    #expect(schedule.early == [.send(request, to: 2)])
-    #expect(schedule.rest.last == .send(request, to: 3))
+    let orderedEffects = leader.takeEffects()
+    #expect(orderedEffects.early == [.send(request, to: 2)])
+    #expect(orderedEffects.rest.last == .send(request, to: 3))
   }
 }

@@ -6,7 +6,7 @@ import Vocabulary
 
 @Suite("The INFO and CONFIG commands that Redis clients send on connecting", .deadline, .serialized, .blocking)
 struct InfoTests {
-  @Test("a follower is a master in the replication section, and a follower in plain INFO")
+  @Test("a follower reports the Redis role master in the replication section, and its Raft role in plain INFO")
   func sections() throws {
     let cluster = try TestCluster.onTestClock(of: 3)
     _ = try cluster.makeLeader(1, thenSend: "SET a 1")

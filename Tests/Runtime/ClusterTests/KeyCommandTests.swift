@@ -11,8 +11,10 @@ struct KeyCommandTests {
 
   /// Parses a command line such as "GET a".
   private func command(_ line: String) throws -> KeyCommand {
-    let words = line.split(separator: " ").map { Array($0.utf8) }
-    guard case .store(let command) = RedisCommand(RedisRequest(arguments: words)) else { throw ClusterFailure(line) }
+    let arguments = line.split(separator: " ").map { Array($0.utf8) }
+    guard case .store(let command) = RedisCommand(RedisRequest(arguments: arguments)) else {
+      throw ClusterFailure(line)
+    }
     return command
   }
 
@@ -47,6 +49,7 @@ struct KeyCommandTests {
     // 0x61 and 0x62 are the keys "a" and "b".
     #expect(try run(KeyCommand(.watch, [[0x61], [0x62]])) == ":1 ")
     store = try RedisStore(serialized: store.serialized)
+    // A transaction that runs only if the key is unchanged since the `WATCH` with the number 1.
     func transaction(watching key: UInt8) throws -> KeyCommand {
       KeyCommand(transaction: [KeyCommand(.checkWatch, [[key]], number: 1), try command("INCR n")])
     }
@@ -65,6 +68,7 @@ struct KeyCommandTests {
     try storeLargeValue()
     let largeReads = Array(repeating: try command("GET big"), count: 40)
     let results = try call([largeReads, largeReads, [try command("INCR n"), try command("GET n")]])
+    // How many of each client's commands were executed.
     #expect(results.map(\.executed) == [1, 0, 2])
     #expect(results[2].replies.elementsEqual(":1\r\n$1\r\n1\r\n".utf8))
   }
@@ -79,7 +83,7 @@ struct KeyCommandTests {
     #expect(try run("STRLEN big") == ":1048576 ")
   }
 
-  @Test("pattern matching stops when its budget is exhausted")
+  @Test("pattern matching stops when its budget of steps is exhausted")
   func patterns() {
     var keys = KeySpace()
     for number in 1...50 { keys.set([UInt8](repeating: 0x61, count: 900) + String(number).utf8, to: []) }
@@ -99,9 +103,9 @@ struct KeyCommandTests {
     var limit = LoopLimit(10_000)
     repeat {
       try limit.check()
-      let words = try run("SCAN \(cursor) MATCH k[0-9]*").split(separator: " ").map(String.init)
-      cursor = words[2]
-      scannedKeys += words.filter { $0.hasPrefix("k") }
+      let replyLines = try run("SCAN \(cursor) MATCH k[0-9]*").split(separator: " ").map(String.init)
+      cursor = replyLines[2]
+      scannedKeys += replyLines.filter { $0.hasPrefix("k") }
     } while cursor != "0"
     #expect(scannedKeys.sorted() == keys.sorted())
     #expect(try run(command("DBSIZE"), command("FLUSHDB"), command("KEYS *")) == ":301 +OK *0 ")

@@ -58,6 +58,7 @@ struct LeaseTests {
     cluster.kill(3)
     let node = try #require(cluster.nodes[1])
     try cluster.run(until: { hasLease && !node.network.connected.contains(3) }, "a lease without S3")
+    // The node makes this check when it receives a reply from S3.
     node.checkLeases(of: node.servers[0], against: 3)
     #expect(!hasLease)
     #expect(cluster.logLines.last?.hasSuffix("S3's is unknown") == true)

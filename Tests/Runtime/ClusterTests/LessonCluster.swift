@@ -12,6 +12,7 @@ final class LessonCluster<Server: ProcessServer> {
   private var client: RedisTestClient?
   private let folder = FileManager.default.temporaryDirectory.appending(path: "lesson-\(UUID())")
 
+  /// `format` is a student's own storage format, if any. `fixture` names the data folders to start from.
   init(lesson: Int, format: OwnFormat? = nil, fixture: String? = nil) throws {
     let ports = try TestPorts.take(4)
     let addresses = ports.map { Address(host: "127.0.0.1", port: $0) }

@@ -5,8 +5,9 @@ import Vocabulary
 @testable import Cluster
 
 /// A leader whose clients write 200 units per second, and a follower of limited speed. A unit is 64 KiB.
-private struct Model {
+private struct LeaderAndFollower {
   var retention = LogRetention(NodeConfiguration.settings.snapshots)
+  /// Why the leader has stopped keeping its log for the follower, each time that it has.
   var endReasons: [LogRetention.EndReason] = []
   var log = PersistentState(term: 1)
   var isConnected = true
@@ -32,6 +33,7 @@ private struct Model {
       followers: [Status.Follower(id: 2, matchIndex: matchIndex, nextIndex: matchIndex.next)])
   }
 
+  /// Whether the follower is about to receive entries that a compaction of the whole log would discard.
   var awaitsEntries: Bool { retention.awaitsEntries(through: log.last.index, in: status) }
 
   /// Runs with a follower that receives `speed` units per second.
@@ -53,7 +55,7 @@ private struct Model {
 struct LogRetentionTests {
   @Test("the log is kept until a follower that is faster than the clients has caught up", arguments: [200, 400])
   func converges(snapshotUnits: Int) {
-    var model = Model(snapshotUnits: snapshotUnits, entries: 600 - snapshotUnits)
+    var model = LeaderAndFollower(snapshotUnits: snapshotUnits, entries: 600 - snapshotUnits)
     model.run(seconds: 10, speed: 250)
     #expect(model.retention.postponesCompaction && model.endReasons == [])
     model.run(seconds: 3, speed: 250)
@@ -62,14 +64,14 @@ struct LogRetentionTests {
 
   @Test("a long log is not kept in place of a small snapshot")
   func smallState() {
-    var model = Model(snapshotUnits: 1, entries: 599)
+    var model = LeaderAndFollower(snapshotUnits: 1, entries: 599)
     model.run(seconds: 3, speed: 250)
     #expect(!model.retention.postponesCompaction && model.endReasons == [.logTooLong])
   }
 
   @Test("receiving the same part of a snapshot again does not count as progress")
   func repeatedTransfer() {
-    var model = Model(snapshotUnits: 400, entries: 0)
+    var model = LeaderAndFollower(snapshotUnits: 400, entries: 0)
     for _ in 1...32 {
       model.received = 0
       model.run(speed: 100, writes: false)
@@ -79,7 +81,7 @@ struct LogRetentionTests {
 
   @Test("for a follower that keeps up, only the entries that it is about to receive are kept")
   func healthy() {
-    var model = Model(snapshotUnits: 0, entries: 200)
+    var model = LeaderAndFollower(snapshotUnits: 0, entries: 200)
     model.run(seconds: 5, speed: 200)
     #expect(!model.retention.postponesCompaction && model.awaitsEntries)
     #expect(!model.retention.awaitsEntries(through: 20, in: model.status))
@@ -87,7 +89,7 @@ struct LogRetentionTests {
 
   @Test("any progress suffices while the log is short")
   func slowProgress() {
-    var model = Model(snapshotUnits: 400, entries: 0)
+    var model = LeaderAndFollower(snapshotUnits: 400, entries: 0)
     model.run(seconds: 100, speed: 0.1, writes: false)
     #expect(model.retention.postponesCompaction && model.endReasons == [])
   }
@@ -96,7 +98,7 @@ struct LogRetentionTests {
     "the leader stops retaining the log once, and reports the reason",
     arguments: [LogRetention.EndReason.disconnected, .stalled, .logTooLong])
   func stopsRetaining(endReason: LogRetention.EndReason) {
-    var model = Model(snapshotUnits: 400, entries: 0)
+    var model = LeaderAndFollower(snapshotUnits: 400, entries: 0)
     model.run(speed: 100)
     model.isConnected = endReason != .disconnected
     model.run(seconds: 31, speed: endReason == .stalled ? 0 : 100, writes: endReason == .logTooLong)

@@ -44,9 +44,9 @@ struct LoggingTests {
     let disk = BlockingDisk()
     let clock = TestClock()
     let cluster = try TestCluster(of: 1, on: [disk.calls], clock: clock)
-    defer { withExtendedLifetime(cluster) { disk.release() } }
+    defer { withExtendedLifetime(cluster) { disk.unblockSnapshotWrites() } }
     cluster.nodes[1]?.execute(.snapshot, in: 0, from: 1)
-    try cluster.run(until: { disk.isBlocked }, "the snapshot to begin")
+    try cluster.run(until: { disk.isSnapshotWriteBlocked }, "the snapshot to begin")
     for _ in 1...50 {
       clock.advance(by: .seconds(1))
       try cluster.run(eventLoopTurns: 1)
@@ -55,7 +55,7 @@ struct LoggingTests {
     #expect(cluster.logLines.filter { $0.hasPrefix("warning") } == expected)
   }
 
-  @Test("a repeated event is summarized, and hides no other")
+  @Test("a repeated event is summarized, and hides none with another topic")
   func repeatedEvents() {
     let clock = TestClock()
     var lines: [String] = []

@@ -84,7 +84,7 @@ struct NetworkTests {
     #expect(isOpen(newConnection))
   }
 
-  @Test("a silent connection is replaced, but not an idle one, nor after a pause of the process itself")
+  @Test("a connection is replaced if its keep-alives go unanswered, but not when it is idle or the process pauses")
   func silence() throws {
     let addresses = try TestPorts.take(2).map { Address(host: "127.0.0.1", port: $0) }
     let first = try TestProcess(1, at: [1: addresses[0], 2: addresses[1]], clock)
@@ -104,13 +104,14 @@ struct NetworkTests {
     #expect(first.received == [] && second.received == [])
   }
 
-  @Test("a server acknowledges the parts of a slow frame, and a client's probes", arguments: [true, false])
-  func acknowledgments(isClient: Bool) throws {
+  @Test("a server replies to the parts of a slow frame, and to a client's keep-alives", arguments: [true, false])
+  func keepAlives(isClient: Bool) throws {
     let address = Address(host: "127.0.0.1", port: try TestPorts.take(1)[0])
     let process = try TestProcess(1, at: [1: address], clock)
     let connection = Connection(try #require(Socket.connecting(to: try address.resolved())))
     let greeting = isClient ? .clientGreeting(ClientGreeting(cluster: "test")) : Self.greeting()
-    // The last two items are the first bytes of a frame that never completes.
+    // `.alive` is a keep-alive. One is due every second, and `tolerance` is how many of them a server may leave
+    // unanswered. The last two items are the first bytes of a frame that never completes.
     for bytes in [greeting.bytes, Notice.alive(tolerance: 0).frame().bytes, [1], [0]] {
       clock.advance(by: .seconds(1))
       connection.send(bytes)
@@ -139,6 +140,7 @@ struct NetworkTests {
     try run(first, second) { first.received == [Self.reply] }
   }
 
+  /// `folder` is the random number of the sender's data folder. S9 has founded the cluster.
   private static func greeting(of sender: ServerID = 2, in cluster: String = "test", folder: UInt64 = 2) -> PeerFrame {
     let identity = ClusterIdentity(founders: [9], folders: [9: 9, sender: folder], isEstablished: true)
     return .greeting(Greeting(cluster: cluster, sender: sender, receiver: 1, address: "x:1", identity: identity))
@@ -192,9 +194,9 @@ struct NetworkTests {
 
 /// A node's network layer, without its Raft servers.
 private final class TestProcess {
-  private final class Log { var lines: [String] = [] }
+  private final class LogLines { var lines: [String] = [] }
 
-  private let log = Log()
+  private let log = LogLines()
   var logLines: [String] { log.lines }
   private(set) var received: [PeerFrame] = []
   let network: NodeNetwork

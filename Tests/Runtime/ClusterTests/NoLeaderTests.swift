@@ -46,7 +46,7 @@ struct NoLeaderTests {
     client.sendWithoutReading("INCR n", times: 1000)
     try cluster.run(until: { client.pollReplyCount() > 0 }, "the first timeout")
 
-    // Only the client layer runs here, so no further call can time out.
+    // Only the code that serves Redis clients runs here, so no further call can time out.
     let clients = try #require(cluster.nodes[1]).clients
     var clientIDs = ClientIDAllocator(at: 1, startedAt: 0)
     while clients.hasWork {

@@ -55,18 +55,19 @@ private struct RealHost: HostUnderTest {
   /// Wraps the server as `raft serve` does: in `Durable` unless it writes to its disk itself, and in a `ServiceServer`
   /// unless it has its own state machine.
   func make<Server: RaftServer>(servers count: Int, of type: Server.Type) throws -> any RunningHost<Server> {
-    typealias Bare = WithoutTransfers<WithoutChanges<WithoutLog<Server>>>
-    typealias Serving = ServiceServer<Batched<RedisStore>, Bare>
+    // The `Without…` adapters supply stubs for the features that a node expects and the server may lack.
+    typealias Adapted = WithoutTransfers<WithoutChanges<WithoutLog<Server>>>
+    typealias WithStore = ServiceServer<Batched<RedisStore>, Adapted>
     return switch (Server.writesToDisk, Server.holdsStateMachine) {
-    case (true, true): try NodeHost<Bare, Server>(servers: count) { $0.inner.inner.inner }
-    case (true, false): try NodeHost<Serving, Server>(servers: count) { $0.server.inner.inner.inner }
-    case (false, true): try NodeHost<Durable<Bare>, Server>(servers: count) { $0.server.inner.inner.inner }
-    case (false, false): try NodeHost<Durable<Serving>, Server>(servers: count) { $0.server.server.inner.inner.inner }
+    case (true, true): try NodeHost<Adapted, Server>(servers: count) { $0.inner.inner.inner }
+    case (true, false): try NodeHost<WithStore, Server>(servers: count) { $0.server.inner.inner.inner }
+    case (false, true): try NodeHost<Durable<Adapted>, Server>(servers: count) { $0.server.inner.inner.inner }
+    case (false, false): try NodeHost<Durable<WithStore>, Server>(servers: count) { $0.server.server.inner.inner.inner }
     }
   }
 }
 
-/// A stub server that arms its election timer at startup, and then only records its events.
+/// The behavior of a `Probe`, a stub server that records its events: it only arms its election timer at startup.
 private enum ArmsTimerOnly: ProbeScript {
   static var writesToDisk: Bool { true }
 
@@ -103,7 +104,8 @@ struct NodeConformanceTests {
     #expect(Array(events) == [.timer(.election), .message(message, from: 2)])
   }
 
-  @Test("a real server satisfies the host contract", arguments: HostConformance.rules(for: RealHost()))
+  @Test(
+    "a real server satisfies each rule in Notes/reference/host.md", arguments: HostConformance.rules(for: RealHost()))
   func conforms(to rule: HostConformance) throws {
     try rule.check()
   }

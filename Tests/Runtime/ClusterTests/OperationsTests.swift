@@ -6,8 +6,8 @@ import Vocabulary
 @testable import Cluster
 @testable import raft
 
-/// The procedures of `Notes/guides/operations.md`, and the operator mistakes that only another server can detect. A
-/// cluster's *founders* are its initial servers, whose random folder numbers identify the cluster.
+/// The procedures of `Notes/guides/operations.md`, and the operator mistakes that only another server can detect. Each
+/// data folder has a random number, and those of the founders identify the cluster.
 @Suite("Growing, backing up and restoring a cluster", .deadline, .serialized, .blocking)
 struct OperationsTests {
   @Test("new servers that are started without --join join the existing cluster instead of founding one")
@@ -86,7 +86,7 @@ struct OperationsTests {
 
     cluster.kill(3)
     cluster.kill(2)
-    try cluster.editRecord(of: 2) { $0.addresses[3] = nil }
+    try cluster.editOwnerFile(of: 2) { $0.addresses[3] = nil }
     try cluster.start(2, withAddressesOf: [2])
     try cluster.awaitLogLine("S2 has no address for S3")
   }
@@ -103,7 +103,8 @@ struct OperationsTests {
     try cluster.run(until: { cluster.nodes[leader]?.registry.deadline == nil }, "the folder record to be saved")
     for id in cluster.servers { cluster.kill(id) }
 
-    try cluster.restore(follower, inPlace: true)
+    // Overwriting the files in place keeps the server from noticing that its folder is a copy.
+    try cluster.restoreFolder(of: follower, inPlace: true)
     for id in cluster.servers { try cluster.start(id) }
     #expect(try cluster.awaitStopReason(of: follower).contains("its folder is out of date"))
 
@@ -132,7 +133,7 @@ struct OperationsTests {
     try Data(contentsOf: cluster.backup(of: leader).appending(path: "owner"))
       .write(to: cluster.folder(of: leader).appending(path: "owner"))
 
-    try cluster.restore(restored)
+    try cluster.restoreFolder(of: restored)
     try cluster.start(restored)
     cluster.kill(restored)
     for id in others { try cluster.start(id) }
@@ -141,6 +142,7 @@ struct OperationsTests {
 
     // After comparing logs with the former leader, the restored server still does not vote for the stale server.
     try cluster.start(leader)
+    // The floor is set to the end of the most up-to-date log once enough peers have reported theirs.
     try cluster.run(until: { cluster.nodes[restored]?.servers[0].quarantine?.floor != nil }, "the logs to be compared")
     cluster.kill(leader)
     try cluster.run(eventLoopTurns: 300)
@@ -164,7 +166,7 @@ struct OperationsTests {
     #expect(try cluster.reply(from: 1, to: "SET a later") == "+OK")
 
     // Replace a server.
-    try cluster.destroy(3)
+    try cluster.killAndDeleteFolder(of: 3)
     #expect(try cluster.adminCommand(1, "REMOVE 3").hasPrefix("done"))
     try cluster.start(4, withAddressesOf: [1, 2, 4]) { $0.isJoining = true }
     #expect(try cluster.adminCommand(1, "ADD 4") == "done, the voters are {S1, S2, S4}")
@@ -172,7 +174,7 @@ struct OperationsTests {
 
     // Restore the cluster.
     for id in cluster.servers { cluster.kill(id) }
-    try cluster.restore(1)
+    try cluster.restoreFolder(of: 1)
     try cluster.start(1, withAddressesOf: [1, 2, 3])
     #expect(try cluster.adminCommand(1, "RESET 1") == "OK")
     for id in [5, 6] as ServerSet {
@@ -234,9 +236,9 @@ struct OperationsTests {
         1, of: configuration.cluster, at: ownAddresses, redis: configuration.redis, folder: configuration.folder)
     }
 
-    let link = try #require(cluster.link)
+    let proxy = try #require(cluster.proxy)
     var addresses = cluster.addresses
-    addresses[2] = Address(host: "127.0.0.1", port: link.port)
+    addresses[2] = Address(host: "127.0.0.1", port: proxy.port)
     try cluster.start(2) { configuration in
       configuration = try NodeConfiguration(
         2, of: configuration.cluster, at: addresses, redis: configuration.redis, folder: configuration.folder)
@@ -246,7 +248,7 @@ struct OperationsTests {
 
     try cluster.run(until: { cluster.nodes[1]?.network.connected == [2] }, "S1 to reach S2")
     #expect(try cluster.adminCommand(1, "ADD 2").hasPrefix("done"))
-    #expect(link.forwardedBytes > 0 && cluster.nodes[1]?.registry.record.addresses[2] == addresses[2])
+    #expect(proxy.forwardedBytes > 0 && cluster.nodes[1]?.registry.record.addresses[2] == addresses[2])
   }
 
   @Test("a local cluster distinguishes new servers from servers that have lost their data")
@@ -255,7 +257,7 @@ struct OperationsTests {
     let root = cluster.folder(of: 1).deletingLastPathComponent()
     #expect(!LocalFolders(in: root).isNew(4), "Expected every server to be a founder while the cluster has no data.")
     #expect(try cluster.reply(from: 1, to: "SET a 1") == "+OK")
-    try cluster.destroy(3)
+    try cluster.killAndDeleteFolder(of: 3)
     let folders = LocalFolders(in: root)
     #expect(try folders.count(nil) == 3)
     #expect((1...4).filter(folders.isLost) == [3] && (1...4).filter(folders.isNew) == [4])

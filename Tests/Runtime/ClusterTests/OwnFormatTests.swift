@@ -8,12 +8,14 @@ import Vocabulary
 
 @testable import Cluster
 
-/// In a lab's *open form*, a student designs the journal or the service, and with it the storage format. A data folder
-/// then contains samples that this code wrote, and opens only with code that can read them.
+/// In open form, a student designs the journal or the service, and with it the storage format (`OwnFormat`). A data
+/// folder then contains sample data that the student's code wrote, and opens only with code that can read it.
 @Suite("A student's own storage format", .deadline, .serialized, .blocking)
 struct OwnFormatTests {
   private typealias CourseFormatServer = LessonTests.WithStore<AvailableServer>
+  /// The adapter prefixes the names of the files with "own-".
   private typealias OwnFormatServer = WithOwnFiles<CourseFormatServer>
+  /// The server that writes and reads the samples, with a stub in place of Raft.
   private typealias SampleServer = Durable<ServiceServer<RedisStore, SampleLog>>
 
   private func makeStoppedCluster<Server>(of type: Server.Type, format: OwnFormat?) throws -> LessonCluster<Server> {
@@ -57,14 +59,14 @@ struct OwnFormatTests {
   }
 
   @Test("the course's format and a student's refuse each other's folders", arguments: [true, false])
-  func otherKind(hasOwner: Bool) throws {
-    let ownCluster = try makeStoppedCluster(of: OwnFormatServer.self, format: OwnFormat())
+  func otherKind(hasOwnerFile: Bool) throws {
+    let studentCluster = try makeStoppedCluster(of: OwnFormatServer.self, format: OwnFormat())
     let courseCluster = try makeStoppedCluster(of: CourseFormatServer.self, format: nil)
-    for configuration in [ownCluster.configurations[0], courseCluster.configurations[0]] where !hasOwner {
+    for configuration in [studentCluster.configurations[0], courseCluster.configurations[0]] where !hasOwnerFile {
       try FileManager.default.removeItem(atPath: "\(configuration.folder)/owner")
     }
     #expect(
-      try startupError(CourseFormatServer.self, nil, ownCluster.configurations[0]).contains(
+      try startupError(CourseFormatServer.self, nil, studentCluster.configurations[0]).contains(
         "was written by a journal or service in open form"))
     #expect(
       try startupError(OwnFormatServer.self, OwnFormat(), courseCluster.configurations[0]).contains(
@@ -107,6 +109,7 @@ struct OwnFormatTests {
     var configurations = try LessonCluster<OwnFormatServer>(lesson: 7, format: OwnFormat()).configurations
     configurations[2].ownFormat = nil
     let registries = configurations.map { PeerRegistry(FolderRecord(for: $0), for: $0, logs: [LogEnd()]) }
+    // `dialed` means that S1 has opened the connection.
     try registries[0].admit(registries[1].greeting(for: 1), dialed: true)
     #expect(throws: (any Error).self) { try registries[0].admit(registries[2].greeting(for: 1), dialed: true) }
   }

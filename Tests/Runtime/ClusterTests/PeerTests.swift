@@ -14,7 +14,8 @@ struct PeerTests {
     Peer(2, at: Address(host: "127.0.0.1", port: port), password: nil, from: now) { [greeting] in greeting }
   }
 
-  /// Connects a peer and replies to its greeting. Returns the remote end of the connection, from which nothing is read.
+  /// Connects a peer and replies to its greeting, optionally followed by a notice (a hint that older releases ignore).
+  /// Returns the remote end of the connection, from which nothing is read.
   private func completeHandshake(
     _ peer: Peer, at listener: Socket, _ now: MonotonicInstant, with notice: Notice? = nil
   ) throws -> Connection {
@@ -26,6 +27,8 @@ struct PeerTests {
     connection.send(greeting.bytes + (notice?.frame().bytes ?? []))
     connection.flush()
     let end = MonotonicInstant.now + .seconds(60)
+    // `hasAnswered` holds from the server's greeting until the connection is dropped, and `watched` is the open
+    // connection.
     while !peer.hasAnswered {
       try #require(MonotonicInstant.now < end, "Expected the peer to accept the greeting.")
       sockets = WatchedSockets()
@@ -71,7 +74,7 @@ struct PeerTests {
     #expect(peer.connect(at: peer.nextAttempt) == .started)
   }
 
-  @Test("a server of an earlier release is neither probed nor dropped for its silence")
+  @Test("a server of an earlier release gets no keep-alives, and is not dropped for its silence")
   func earlierRelease() throws {
     let listener = try Socket.listening(at: Address(host: "127.0.0.1", port: 0))
     let now = MonotonicInstant.now
@@ -79,24 +82,26 @@ struct PeerTests {
     let remoteEnd = try completeHandshake(peer, at: listener, now)
     defer { remoteEnd.close() }
     for second in 1...20 { try peer.receive(WatchedSockets(), at: now + .seconds(second), deliver: { _ in }) }
+    // A keep-alive would be in the backlog of unsent bytes.
     #expect(peer.hasAnswered && !peer.hasBacklog)
   }
 
   @Test("a server with a long election timeout may be silent for that long", arguments: [(-1, 5), (1, 5), (20, 20)])
-  func tolerance(announced: Int, probes: Int) throws {
+  func toleratedSilence(announcedSeconds: Int, toleratedSeconds: Int) throws {
     let listener = try Socket.listening(at: Address(host: "127.0.0.1", port: 0))
     let now = MonotonicInstant.now
     let peer = makePeer(at: listener.port, from: now)
-    let remoteEnd = try completeHandshake(peer, at: listener, now, with: .alive(tolerance: announced))
+    // A keep-alive is sent every second. The server announces how many it may leave unanswered, but 5 are always
+    // tolerated.
+    let remoteEnd = try completeHandshake(peer, at: listener, now, with: .alive(tolerance: announcedSeconds))
     defer { remoteEnd.close() }
-    // The peer is probed once per second. It announces how many probes it may miss, and the minimum is 5.
     for second in 1...30 {
       try peer.receive(WatchedSockets(), at: now + .seconds(second), deliver: { _ in })
-      #expect(peer.hasAnswered == (second <= probes))
+      #expect(peer.hasAnswered == (second <= toleratedSeconds))
     }
   }
 
-  @Test("deferred frames are sent at the earliest deadline or with the next urgent frame")
+  @Test("deferred frames are sent at the earliest deadline or with the next frame that is not deferred")
   func waitingFrames() throws {
     let listener = try Socket.listening(at: Address(host: "127.0.0.1", port: 0))
     let now = MonotonicInstant.now

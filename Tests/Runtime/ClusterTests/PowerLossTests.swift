@@ -21,6 +21,7 @@ struct PowerLossTests {
     var hasFailed = true
     while hasFailed {
       call += TestSize.choose(quick: 19, full: 1)
+      // An in-memory file system, in which the system call with this number fails.
       let system = SimulatedSystem(.call(call, code: EIO), maxChunkBytes: 64)
       let counts = try incrementUntilFailure(on: system, configuration)
       hasFailed = system.callsMade.count >= call
@@ -93,6 +94,7 @@ struct PowerLossTests {
     return recoveredCounts
   }
 
+  /// Each reply is a promise that the vote or the entries are durable.
   @Test("granted votes and acknowledged entries survive a power loss", arguments: SimulatedSystem.Loss.allCases)
   func promises(losing loss: SimulatedSystem.Loss) throws {
     let peer = try ScriptedPeer()
@@ -112,7 +114,9 @@ struct PowerLossTests {
       for message in try peer.takeReceived() {
         replyCount += 1
         let callName = hasFailed ? system.callsMade[call - 1] : "no failure"
-        try #require(state.honors(message), "\(callName), call \(call): S1 sent \(message), but recovered \(state)")
+        try #require(
+          state.containsWhatWasAcknowledged(by: message),
+          "\(callName), call \(call): S1 sent \(message), but recovered \(state)")
       }
     }
     #expect(call > 50 && replyCount > 100)
@@ -268,8 +272,8 @@ private final class ScriptedPeer {
 }
 
 extension PersistentState {
-  /// Whether the state contains the vote, entries or snapshot that a reply has acknowledged.
-  fileprivate func honors(_ message: Message) -> Bool {
+  /// Whether the state contains the vote, entries or snapshot of a reply.
+  fileprivate func containsWhatWasAcknowledged(by message: Message) -> Bool {
     guard message.term <= term else { return false }
     let last = LogPosition(term: entries.last?.term ?? base.term, index: base.index.advanced(by: entries.count))
     return switch message {

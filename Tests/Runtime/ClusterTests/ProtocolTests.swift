@@ -15,6 +15,7 @@ struct ProtocolTests {
     .request(Request(number: 7, .command([1, 2], in: 5), consistency: .linearizable), from: 99),
     .response(Response(to: 7, .done([3]), members: [1, 2], asOf: 4), to: 99),
     .adminCommand(["ADD", "4"], in: 99, from: 7), .adminResult(.failed("no"), to: 7),
+    // A challenge and a proof are the steps of checking a password.
     .clientGreeting(ClientGreeting(cluster: "ü")), .challenge([1, 2]), .proof([3]), .refusal("no"),
     .identity(ClusterIdentity(founders: [1, 2], folders: [1: 5, 64: 6], isEstablished: true)),
     .addresses([ServerAddress(1, at: "host:1"), ServerAddress(64, at: "[::1]:7101")]),
@@ -90,11 +91,11 @@ struct ProtocolTests {
       ("PING\r\n", ["PING"]), ("  set  a 1 \n", ["set", "a", "1"]), ("\r\n", []), ("*0\r\n", []),
       ("*2\r\n$3\r\nGET\r\n$3\r\na\r\n\r\n", ["GET", "a\r\n"]), ("*1\r\n$0\r\n\r\n", [""]),
     ])
-  func requests(text: String, words: [String]) throws {
+  func requests(text: String, arguments: [String]) throws {
     let bytes = Array(text.utf8)
     for count in bytes.indices { #expect(try RedisRequest.first(in: bytes.prefix(count)) == nil) }
     let parsed = try #require(try RedisRequest.first(in: (bytes + Array("PING".utf8))[...]))
-    #expect(parsed.request.arguments == words.map { Array($0.utf8) } && parsed.count == bytes.count)
+    #expect(parsed.request.arguments == arguments.map { Array($0.utf8) } && parsed.count == bytes.count)
   }
 
   @Test(

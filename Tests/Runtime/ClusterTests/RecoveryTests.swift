@@ -44,6 +44,7 @@ struct RecoveryTests {
     // At this rate, the transfer almost stops. Writes must not wait for it.
     #expect(try cluster.adminCommand(id, "SET snapshot_rate 65536") == "OK")
     try writeLargeValues(37, to: cluster)
+    // The leader is postponing its compaction for S3.
     #expect(leader.retention.awaited == [3] && cluster.nodes[3]?.server.base == .origin)
 
     #expect(try cluster.adminCommand(id, "SET snapshot_rate 1000000000") == "OK")
@@ -68,9 +69,10 @@ struct RecoveryTests {
     let cluster = try TestCluster(of: 1, on: [calls])
     let administrator = try cluster.connect(to: 1)
     administrator.send("RAFT SNAPSHOT")
-    try cluster.run(until: { administrator.pollReplyCount() > 0 || disk.isBlocked }, "the snapshot to begin")
+    try cluster.run(
+      until: { administrator.pollReplyCount() > 0 || disk.isSnapshotWriteBlocked }, "the snapshot to begin")
     do {
-      defer { disk.release() }
+      defer { disk.unblockSnapshotWrites() }
       try writeLargeValues(16, to: cluster)
     }
 
@@ -103,7 +105,7 @@ struct RecoveryTests {
     #expect([writer.takeReply(), reader.takeReply()] == [":3", ":1"])
   }
 
-  @Test("a client of the server port is notified of a new leader")
+  @Test("a library client is notified of a new leader")
   func notice() throws {
     let cluster = try TestCluster.onTestClock(of: 3)
     let connection = try connectToServerPort(of: cluster)
@@ -115,12 +117,13 @@ struct RecoveryTests {
         connection.receive(limit: 1 << 20)
         notice = try PeerFrame.take(from: connection).flatMap { Notice($0) }
         return if case .leader? = notice { true } else { false }
-      }, "a notice")
+      }, "the announcement of a leader")
     #expect(notice == .leader(try #require(cluster.leader), try #require(cluster.nodes[1]).server.status.term))
   }
 
   @Test("a client resends once per new term, and waits while an earlier release's leader delays its request")
   func caller() throws {
+    // The part of a client that picks a server and retries, here for group 0.
     let caller = StoreCaller(1, of: 0, at: [1, 2, 3], ServiceSettings())
     caller.call([1])
     let first = try #require(caller.takeRequest())

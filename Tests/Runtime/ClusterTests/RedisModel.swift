@@ -21,9 +21,10 @@ enum RedisModel {
   }
 
   /// Throws unless the clients' history is linearizable.
-  static func check(_ simulation: Simulation<TestCluster.UnpacedServer>) throws {
+  static func checkLinearizability(of simulation: Simulation<TestCluster.ServerForSimulator>) throws {
     var history = History<KeyValueModel>()
     var operations: [Int: Int] = [:]
+    // The starts and ends of all calls, in order.
     for moment in simulation.clients.moments {
       switch moment {
       case .began(let callIndex):

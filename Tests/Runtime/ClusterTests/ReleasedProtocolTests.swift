@@ -55,7 +55,9 @@ struct ReleasedProtocolTests {
     .transfer(to: nil), .transfer(to: 2),
   ]
 
-  /// A notice is an optional hint. It is sent as an admin command, so that older releases ignore it.
+  /// A notice is an optional hint, such as the leader, a snapshot's checksum (DIGEST), a backlog of unapplied entries
+  /// (BUSY), a delayed write (HELD), or a keep-alive with the seconds of silence to tolerate (ALIVE). It is sent as an
+  /// admin command, so that older releases ignore it.
   private static let notices: [String: Notice] = [
     "LEADER": .leader(2, 3), "DIGEST": .digest(StateDigest(of: [1], at: 5)), "BUSY": .busy, "HELD": .held,
     "ALIVE": .alive(tolerance: 7), "TIMEOUT": .electionTimeout(.milliseconds(500)),
@@ -63,12 +65,14 @@ struct ReleasedProtocolTests {
   ]
 
   private static var frames: [String: PeerFrame] {
+    // A challenge and a proof are the steps of checking a password.
     var frames: [String: PeerFrame] = [
       "challenge": .challenge([1, 2]), "proof": .proof([3]), "refusal": .refusal("no"), "identity": .identity(identity),
       "clientGreeting": .clientGreeting(ClientGreeting(cluster: "ü")),
       "addresses": .addresses([ServerAddress(1, at: "a:1"), ServerAddress(64, at: "[::1]:2")]),
       "request.open": .request(Request(number: 7, .open), in: 1, from: 99),
     ]
+    // A greeting's watermarks say how far the sender has seen the receiver's logs reach.
     for service in [nil] + ServiceKind.allCases {
       frames["greeting.\(service?.rawValue ?? "unnamed")"] = .greeting(
         Greeting(

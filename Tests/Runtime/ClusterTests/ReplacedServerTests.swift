@@ -10,6 +10,7 @@ import Vocabulary
 struct ReplacedServerTests {
   @Test("after one timeout, a client switches to a connected server", arguments: [false, true])
   func connectedFirst(knowsOldMembers: Bool) {
+    // The part of a client that picks a server and retries, here for group 0.
     let caller = StoreCaller(1, of: 0, at: ServerSet(first: 12), ServiceSettings())
     caller.call([1])
     if knowsOldMembers { _ = caller.receive(Response(to: 1, .opened(2), members: [1, 2, 3], asOf: 5), from: 1) }

@@ -104,8 +104,8 @@ struct ResetTests {
   func livePeer() throws {
     let cluster = try TestCluster(of: 3, proxying: 3, clock: TestClock(), tick: .milliseconds(10))
     #expect(try cluster.makeLeader(1, thenSend: "SET k v") == "+OK")
-    // Requests to S3 are lost, so it has no leader, but its own requests are answered.
-    cluster.link?.requests = .cut
+    // Requests to S3 are lost, so its leader stickiness ends, but its own requests are answered.
+    cluster.proxy?.requests = .cut
     try cluster.run(until: { cluster.nodes[3]?.server.membership?.isSticky == false }, "S3 to lose its leader")
     #expect(try cluster.adminCommand(3, "RESET 3").contains("reports that S1 is the leader"))
   }
@@ -143,6 +143,7 @@ struct ResetTests {
     #expect(try cluster.awaitStopReason(of: 2).contains("but the leader S1 has a conflicting entry"))
     #expect(throws: ClusterFailure.self) { try cluster.start(2) }
     cluster.kill(1)
+    // `--trust-folder` lets the stopped server start anyway.
     try cluster.start(2) { $0.trustsFolder = true }
     #expect(cluster.nodes[2]?.server.persistent.entries == stateBefore)
   }

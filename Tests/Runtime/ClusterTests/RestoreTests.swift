@@ -15,10 +15,10 @@ struct RestoreTests {
 
   init() throws { cluster = try TestCluster.onTestClock(of: 3, startingServers: false) }
 
-  /// Verifies a backup, restores it as a server, and returns the output.
+  /// Verifies a backup whose `service` file records `kind`, restores it as a server, and returns the output.
   @discardableResult
   private func restore(_ kind: ServiceKind?, as id: ServerID = 1, _ options: String...) throws -> String {
-    var files = try cluster.legacyFiles([(kind ?? .keyValue).sampleEntry])
+    var files = try cluster.filesOfOlderRelease([(kind ?? .keyValue).sampleEntry])
     files["service"] = kind.map { ServiceRecord(kind: $0).bytes }
     let backup = cluster.backup(of: 1)
     let output = Mutex("")
@@ -44,7 +44,7 @@ struct RestoreTests {
   }
 
   /// A typed service (`RaftNode`) numbers its commands. `--min-position` keeps a restored one from reusing numbers.
-  @Test("a minimum position becomes a command in a new session, for a typed service only")
+  @Test("a minimum command position becomes a command in a new session, for a typed service only")
   func minPosition() throws {
     for (kind, position) in [(ServiceKind.keyValue, 5), (.byteLevel, 5), (.typed, 0), (.typed, 1 << 62 + 1)] {
       #expect(throws: CommandError.self) { try restore(kind, "--min-position", "\(position)") }

@@ -13,6 +13,7 @@ struct ServiceKindTests {
 
   init() throws { cluster = try TestCluster.onTestClock(of: 1, startingServers: false) }
 
+  /// Opens the files as a data folder, with `--trust-folder`, so that only the kind of service can be wrong.
   private func open(_ files: [String: [UInt8]], as kind: ServiceKind) throws -> DataFolder {
     var configuration = try cluster.configuration(1)
     configuration.service = kind
@@ -22,12 +23,13 @@ struct ServiceKindTests {
 
   // MARK: Folders
 
-  @Test("another kind of service leaves a folder unchanged, with or without a record", arguments: [true, false])
-  func folder(hasRecord: Bool) throws {
+  @Test(
+    "another kind of service leaves a folder unchanged, with or without the file `service`", arguments: [true, false])
+  func folder(hasServiceFile: Bool) throws {
     try cluster.start(1)
-    if !hasRecord { #expect(try cluster.reply(from: 1, to: "SET k v") == "+OK") }
+    if !hasServiceFile { #expect(try cluster.reply(from: 1, to: "SET k v") == "+OK") }
     cluster.kill(1)
-    if !hasRecord { try FileManager.default.removeItem(at: cluster.folder(of: 1).appending(path: "service")) }
+    if !hasServiceFile { try FileManager.default.removeItem(at: cluster.folder(of: 1).appending(path: "service")) }
     let filesBefore = try cluster.files(of: 1)
 
     let failure = #expect(throws: ClusterFailure.self) {
@@ -46,7 +48,8 @@ struct ServiceKindTests {
   @Test("the kind of an older folder is inferred from its data", arguments: ServiceKind.allCases, ServiceKind.allCases)
   func inference(writer: ServiceKind, reader: ServiceKind) throws {
     for files in [
-      try cluster.legacyFiles([writer.sampleEntry]), try cluster.legacyFiles([], after: writer.sampleSnapshot),
+      try cluster.filesOfOlderRelease([writer.sampleEntry]),
+      try cluster.filesOfOlderRelease([], after: writer.sampleSnapshot),
     ] {
       let expected = writer.compatibleKinds.contains(reader) ? ServiceRecord(kind: writer.compatibleKinds.only) : nil
       #expect((try? open(files, as: reader))?.service == expected)
@@ -58,18 +61,18 @@ struct ServiceKindTests {
     // No entries, only the tag of a typed batch (0xC1), and entries of two kinds.
     for entries in [[], [.clientCommand([0xC1])], [ServiceKind.typed.sampleEntry, ServiceKind.byteLevel.sampleEntry]] {
       for kind in [ServiceKind.typed, .byteLevel] {
-        #expect(try open(cluster.legacyFiles(entries), as: kind).service.kind == nil)
+        #expect(try open(cluster.filesOfOlderRelease(entries), as: kind).service.kind == nil)
       }
     }
     // Only a typed service writes entries with this signature.
     let controlEntry = Entry(term: 1, .command(Array("RaftCtl1".utf8)))
-    #expect(try open(cluster.legacyFiles([controlEntry]), as: .typed).service.kind == .typed)
+    #expect(try open(cluster.filesOfOlderRelease([controlEntry]), as: .typed).service.kind == .typed)
   }
 
-  @Test("format 1 of the record is read, and a damaged or newer record is refused")
+  @Test("format 1 of the file `service` is read, and a damaged or newer file is refused")
   func format() throws {
     let url = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "Fixtures/service-1")
-    var files = try cluster.legacyFiles([])
+    var files = try cluster.filesOfOlderRelease([])
     var text = try String(contentsOf: url, encoding: .utf8)
     files["service"] = Array(text.utf8)
     #expect(try open(files, as: .typed).service == ServiceRecord(kind: .typed, isRestored: true))
@@ -81,13 +84,13 @@ struct ServiceKindTests {
     }
   }
 
-  @Test("a library node's errors name its own options")
+  @Test("a RaftNode's errors name its Swift options, and not command-line flags")
   func advice() throws {
     var configuration = try NodeConfiguration(1, of: "test", at: cluster.addresses, redis: nil, folder: "a --join b")
     configuration.service = .typed
-    let files = try cluster.legacyFiles([]).filter { $0.key != "owner" }
+    let files = try cluster.filesOfOlderRelease([]).filter { $0.key != "owner" }
     let text = try #require(throws: DiskFailure.self) { try DataFolder(files, for: configuration) }.description
-    for word in [configuration.folder, "isJoining", "trustsFolder", "changeMembership"] { #expect(text.contains(word)) }
+    for name in [configuration.folder, "isJoining", "trustsFolder", "changeMembership"] { #expect(text.contains(name)) }
     #expect(!text.replacing(configuration.folder, with: "").contains("--"))
   }
 
@@ -135,6 +138,7 @@ struct ServiceKindTests {
       }, "the data to arrive")
 
     #expect((node.server.status.last != .origin) == (kind == .keyValue))
+    // Once S1 has sent data of another kind, S2 also rejects its next connection.
     #expect(((try? node.registry.admit(greeting, dialed: false)) != nil) == (kind == .keyValue))
   }
 }

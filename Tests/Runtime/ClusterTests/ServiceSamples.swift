@@ -41,7 +41,7 @@ extension Entry {
 
 extension TestCluster {
   /// The files of S1 as an older release wrote them, without the file `service` that records the kind of service.
-  func legacyFiles(_ entries: [Entry], after snapshot: Snapshot? = nil) throws -> [String: [UInt8]] {
+  func filesOfOlderRelease(_ entries: [Entry], after snapshot: Snapshot? = nil) throws -> [String: [UInt8]] {
     var record = FolderRecord(for: try configuration(1))
     record.identity.isEstablished = true
     var files = [FolderRecord.file: record.bytes]

@@ -5,7 +5,8 @@ import Vocabulary
 
 @testable import Cluster
 
-/// The Redis commands that a server answers locally. `ClusterTests` covers those that need the store.
+/// A `RedisSession` is the server's end of one Redis connection, and is unrelated to Raft's client sessions. These are
+/// the commands that it answers by itself. `ClusterTests` covers those that need the store.
 @Suite("Redis client sessions", .deadline)
 struct SessionTests {
   @Test("every command in a failed pipeline receives its own error reply")
@@ -68,7 +69,7 @@ struct SessionTests {
     #expect(pair.commands.map(\.operation) == [.watch])
   }
 
-  @Test("COMMAND lists the supported commands and their key positions")
+  @Test("COMMAND lists the supported commands and which of their arguments are keys")
   func catalog() throws {
     let mget = "*7 $4 mget :-2 *0 :1 :-1 :1 *0 ".replacing(" ", with: "\r\n")
     #expect(try SessionPair().reply(to: "COMMAND INFO mget expire\r\n") == "*2\r\n\(mget)$-1\r\n")

@@ -24,18 +24,19 @@ struct SharedJournalTests {
   }
 
   @Test(
-    "a short append by a single server is padded only to the end of its last sector",
+    "a short append by a single group is padded only to the end of its last sector",
     arguments: [(100, 0, 512), (12, 500, 512), (13, 500, 1024), (600, 0, 600)])
   mutating func sectors(count: Int, offset: Int, size: Int) throws {
     try append(count, at: offset, by: 0)
     #expect(try disk.files().mapValues(\.count) == [Journal.file: size])
   }
 
-  @Test("an append does not overtake the same server's earlier append to the shared file")
+  @Test("an append does not overtake the same group's earlier append to the shared file")
   mutating func order() throws {
     try append(3, at: 0, by: 0, 1)
     try append(2, at: 3, by: 1)
     #expect(try Array(disk.files().keys) == [SharedJournal.file])
+    // Perform a checkpoint.
     try SharedJournal.distribute(try SharedJournal.writes(in: disk.files(), of: "server"), on: &disk)
     #expect(try disk.files().mapValues(\.count) == ["journal": 3, "1-journal": 5, "shared": 0])
   }

@@ -7,45 +7,45 @@ import Vocabulary
 
 @testable import Cluster
 
-/// Applies the rules of `Reset` and `CommittedLog` to logs that simulated faults produce. A *reset* forces a
-/// configuration of the *survivors* on a cluster that has lost its quorum, using one survivor's log.
+/// Applies the rules of `Reset` and `CommittedLog` to logs that simulated faults produce. A reset forces a
+/// configuration of the survivors, using one survivor's log.
 @Suite("Resets in the simulator", .deadline)
 struct SimulatedResetTests {
-  private typealias Run = CheckedCluster<AvailableServer>
+  private typealias SimulatedCluster = CheckedCluster<AvailableServer>
 
   /// Runs seven servers through partitions, restarts and snapshots for 12 steps, and then isolates one survivor every
   /// three steps. It also checks that no legitimate message would make a server stop.
-  private func runWithFaults(seed: UInt64, survivors: ServerSet) throws -> Run {
+  private func runWithFaults(seed: UInt64, survivors: ServerSet) throws -> SimulatedCluster {
     var settings = Settings()
     settings.replication.batch.entries = 2
-    var run = Run(of: 7, settings: settings, seed: seed)
-    try run.startAll()
+    var cluster = SimulatedCluster(of: 7, settings: settings, seed: seed)
+    try cluster.startAll()
     for step in 0..<(12 + 3 * UInt8(survivors.count)) as Range<UInt8> {
-      let side = ServerSet(run.servers.filter { _ in run.simulation.world.random.below(3) == 0 })
-      switch run.simulation.world.random.below(12) {
-      case _ where step == 12: try run.heal()
-      case _ where step > 12 && step % 3 == 2: run.isolate(Array(survivors)[Int(step - 12) / 3])
+      let side = ServerSet(cluster.servers.filter { _ in cluster.simulation.world.random.below(3) == 0 })
+      switch cluster.simulation.world.random.below(12) {
+      case _ where step == 12: try cluster.heal()
+      case _ where step > 12 && step % 3 == 2: cluster.isolate(Array(survivors)[Int(step - 12) / 3])
       case 0...3 where step > 12: break
-      case 0, 1: try run.heal()
-      case 2: run.partition(side, from: run.servers.subtracting(side))
-      case 3: if let leader = run.leader { run.isolate(leader) }
-      case 4: for id in side { try run.restart(id) }
-      case 5: for id in side { _ = try run.compact(id) }
+      case 0, 1: try cluster.heal()
+      case 2: cluster.partition(side, from: cluster.servers.subtracting(side))
+      case 3: if let leader = cluster.leader { cluster.isolate(leader) }
+      case 4: for id in side { try cluster.restart(id) }
+      case 5: for id in side { _ = try cluster.compact(id) }
       default: break
       }
 
-      for id in run.servers where run.status(id)?.isLeader == true { _ = try run.propose([step], to: id) }
-      let end = run.now + .milliseconds(Int(run.simulation.world.random.below(300)))
-      while run.now < end {
-        try run.run(for: .milliseconds(3))
-        for envelope in run.inFlight(.appendEntries) + run.inFlight(.installSnapshot) {
-          guard let server = run.simulation.server(envelope.receiver), envelope.message.term >= server.status.term
+      for id in cluster.servers where cluster.status(id)?.isLeader == true { _ = try cluster.propose([step], to: id) }
+      let end = cluster.now + .milliseconds(Int(cluster.simulation.world.random.below(300)))
+      while cluster.now < end {
+        try cluster.run(for: .milliseconds(3))
+        for envelope in cluster.inFlight(.appendEntries) + cluster.inFlight(.installSnapshot) {
+          guard let server = cluster.simulation.server(envelope.receiver), envelope.message.term >= server.status.term
           else { continue }
           #expect(log(of: server).firstConflict(in: envelope.message) == nil, "seed \(seed)")
         }
       }
     }
-    return run
+    return cluster
   }
 
   private func log(of server: AvailableServer) -> CommittedLog {
@@ -74,15 +74,17 @@ struct SimulatedResetTests {
     for seed in 1...UInt64(seeds) {
       // Two or three survivors, which vary with the seed.
       let voters = ServerSet((0..<2 + seed % 2).map { ServerID(Int((seed + 2 * $0) % 7) + 1) })
-      var run = try runWithFaults(seed: seed, survivors: voters)
-      let committed = run.committed
-      for id in run.servers.subtracting(voters) { try run.crash(id) }
-      run.dropAll()
-      run.world { $0.heal() }
-      try run.run(for: .seconds(2))
+      var cluster = try runWithFaults(seed: seed, survivors: voters)
+      let committed = cluster.committed
+      for id in cluster.servers.subtracting(voters) { try cluster.crash(id) }
+      // Drop the messages in flight.
+      cluster.dropAll()
+      cluster.world { $0.heal() }
+      try cluster.run(for: .seconds(2))
 
       // Try the reset at each survivor, on a copy of the simulation.
-      let servers = Dictionary(uniqueKeysWithValues: try voters.map { ($0, try #require(run.simulation.server($0))) })
+      let servers = Dictionary(
+        uniqueKeysWithValues: try voters.map { ($0, try #require(cluster.simulation.server($0))) })
       let requiredCount = servers.values.map { committedCount(of: committed, at: $0) }.max() ?? 0
       let acceptedBefore = accepted
       for (id, server) in servers {
@@ -93,7 +95,7 @@ struct SimulatedResetTests {
         }
         accepted += 1
         if reports.values.contains(where: { $0.last != server.status.last }) { acceptedWithUnequalLogs += 1 }
-        let recoveredServers = try resetAndRun(run.simulation, at: id, with: reports)
+        let recoveredServers = try resetAndRun(cluster.simulation, at: id, with: reports)
         #expect(
           recoveredServers.allSatisfy { committedCount(of: committed, at: $0) >= requiredCount },
           "seed \(seed), reset at \(id)")

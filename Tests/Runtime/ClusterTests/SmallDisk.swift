@@ -11,30 +11,30 @@ final class SmallDisk: Sendable {
   static let capacity = 1 << 30
 
   private struct State {
-    var free = SmallDisk.capacity
-    var fault: Fault?
+    var freeBytes = SmallDisk.capacity
+    var snapshotFault: Fault?
     var snapshotFiles: Set<Int32> = []
     var attempts = 0
   }
 
   private let state = Mutex(State())
 
-  var free: Int {
-    get { state.withLock { $0.free } }
-    set { state.withLock { $0.free = newValue } }
+  var freeBytes: Int {
+    get { state.withLock { $0.freeBytes } }
+    set { state.withLock { $0.freeBytes = newValue } }
   }
 
-  var fault: Fault? {
-    get { state.withLock { $0.fault } }
-    set { state.withLock { $0.fault = newValue } }
+  var snapshotFault: Fault? {
+    get { state.withLock { $0.snapshotFault } }
+    set { state.withLock { $0.snapshotFault = newValue } }
   }
 
-  /// The number of system calls that `fault` has made fail.
+  /// The number of system calls that `snapshotFault` has made fail.
   var failedAttempts: Int { state.withLock { $0.attempts } }
 
   var calls: SystemCalls {
     var calls = SystemCalls.posix
-    calls.space = { [self] _ in DiskSpace(capacity: Self.capacity, free: free) }
+    calls.space = { [self] _ in DiskSpace(capacity: Self.capacity, free: freeBytes) }
     calls.open = { [self] name, folder, flags throws(SystemError) in
       let isSnapshot = name.hasSuffix(".prepared") && flags != O_RDONLY
       if isSnapshot { try fail(if: .open) }
@@ -60,7 +60,7 @@ final class SmallDisk: Sendable {
   private func isSnapshot(_ file: Int32) -> Bool { state.withLock { $0.snapshotFiles.contains(file) } }
 
   private func fail(if call: Fault) throws(SystemError) {
-    guard fault == call else { return }
+    guard snapshotFault == call else { return }
     state.withLock { $0.attempts += 1 }
     throw SystemError(call == .sync ? EIO : ENOSPC)
   }

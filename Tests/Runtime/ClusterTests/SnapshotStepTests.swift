@@ -77,6 +77,7 @@ struct SnapshotStepTests {
 
   @Test("a prepared journal catches up with a growing log in bounded steps", arguments: [0, 1, 100])
   func tail(growth: Int) throws {
+    // Each step copies the entries added since the previous one, plus `gain` bytes, which is four of these entries.
     let entry = Entry(term: 1, .command([UInt8](repeating: 0, count: JournalTail.gain / 4)))
     var log = PersistentState(term: 1, entries: Array(repeating: entry, count: 400))
     var tail = JournalTail(after: .zero)
@@ -101,6 +102,7 @@ struct SnapshotStepTests {
         .appendEntries(AppendEntries(term: term, previous: previous, entries: entries, commitIndex: 2)), from: 2)
     }
     append(9, in: 1, after: .origin)
+    // A copy of the server writes the prepared journal, and `compact(like:)` then makes the server adopt it.
     var copy = server
     let (_, preparedWrites) = copy.prepareCompaction(through: 2, Array(repeating: 7, count: 20_000))
     for write in preparedWrites { write.apply(to: &files) }
@@ -116,7 +118,8 @@ struct SnapshotStepTests {
     #expect(server.base.index == 2 && server.status.last == LogPosition(term: 2, index: 6))
   }
 
-  @Test("a key partition uses small buckets, and changing it does not affect a copy")
+  /// A `KeyPartition` is a hash table with a part of the store's keys. A snapshot is taken from a copy of it.
+  @Test("a table of keys uses small buckets, and changing it does not affect a copy")
   func partition() {
     let keys = (0..<3000).map { Array("key\($0)".utf8) }
     var partition = KeyPartition()

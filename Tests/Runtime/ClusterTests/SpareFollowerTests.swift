@@ -30,21 +30,21 @@ struct SpareFollowerTests {
       }, "a leader")
     self.cluster = cluster
     leader = try #require(cluster.leader.flatMap { cluster.nodes[$0] })
-    try skipImminentProbes()
+    try skipImminentKeepAlives()
     try sendHeartbeats()
     try commit()
     try awaitAllFollowers()
   }
 
-  /// Advances the clock until no connection probe is due during a test, because a probe flushes the delayed entries.
-  private func skipImminentProbes() throws {
+  /// Advances the clock until no keep-alive is due during a test, because sending one flushes the delayed entries.
+  private func skipImminentKeepAlives() throws {
     try cluster.run(
       until: {
         let end = clock.now() + delay * 4
         guard cluster.nodes.values.contains(where: { $0.network.deadline ?? end < end }) else { return true }
         clock.advance(by: .milliseconds(1))
         return false
-      }, "the next probes")
+      }, "the next keep-alives")
   }
 
   private func sendHeartbeats() throws {
@@ -67,19 +67,18 @@ struct SpareFollowerTests {
     try awaitCommit()
   }
 
-  /// The followers that have acknowledged all entries.
-  private var upToDate: [ServerID] {
+  private var caughtUpFollowers: [ServerID] {
     let status = leader.server.status
     return status.followers.filter { $0.matchIndex == status.last.index }.map(\.id)
   }
 
-  private func awaitAllFollowers() throws { try cluster.run(until: { upToDate.count == 2 }, "all followers") }
+  private func awaitAllFollowers() throws { try cluster.run(until: { caughtUpFollowers.count == 2 }, "all followers") }
 
   @Test("a spare follower receives committed entries later and syncs them in batches")
   func batches() throws {
     for _ in 1...20 { try commit() }
-    try #require(upToDate.count == 1)
-    let spare = try #require(cluster.servers.first { $0 != leader.configuration.id && !upToDate.contains($0) })
+    try #require(caughtUpFollowers.count == 1)
+    let spare = try #require(cluster.servers.first { $0 != leader.configuration.id && !caughtUpFollowers.contains($0) })
     let syncs = disks[spare.number - 1].syncs
     clock.advance(by: delay)
     // The first batch fills the window. The leader sends the remaining entries when it has the replies.
@@ -92,7 +91,7 @@ struct SpareFollowerTests {
   @Test("when the quorum's follower crashes, only the next command waits for the spare follower")
   func crash() throws {
     try commit()
-    cluster.kill(try #require(upToDate.first))
+    cluster.kill(try #require(caughtUpFollowers.first))
     try propose()
     clock.advance(by: delay)
     try awaitCommit()

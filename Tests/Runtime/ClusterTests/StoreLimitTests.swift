@@ -36,7 +36,7 @@ struct StoreLimitTests {
       BatchedRequest(pipelines: [BatchedRequest.Pipeline(commands: [KeyCommand(.set, [[1], [1]])])]).bytes,
     ])
   func retry(command: [UInt8]) throws {
-    var (server, _) = try TestCluster.UnpacedServer.boot(
+    var (server, _) = try TestCluster.ServerForSimulator.boot(
       1, in: Configuration(voters: [1]), settings: Settings(), from: DiskImage())
     var limit = StoreLimit()
     limit.maxSize = 1

@@ -7,19 +7,20 @@ import Vocabulary
 
 @Suite("The cluster's store and request batching", .deadline, .blocking)
 struct StoreTests {
-  @Test("a key hashes to the same partition in every process, so snapshots are portable")
-  func partitions() throws {
+  @Test("a key hashes to the same part of the store in every process, so snapshots are portable")
+  func keyHashing() throws {
     var store = KeySpace()
     store.set(Array("a".utf8), to: [1])
-    let partitions = try Batch(decoding: store.serialized()).items
-    // The partition is the low byte of the FNV-1a hash of "a", 0xAF63DC4C8601EC8C.
-    #expect(partitions.indices.filter { !partitions[$0].isEmpty } == [0x8C])
+    let parts = try Batch(decoding: store.serialized()).items
+    // The part's number is the low byte of the FNV-1a hash of "a", 0xAF63DC4C8601EC8C.
+    #expect(parts.indices.filter { !parts[$0].isEmpty } == [0x8C])
   }
 
   @Test("a client retries long enough for an election to finish, regardless of the cluster size")
   func retryDuration() throws {
     for count in [1, 3, 5, 9] {
       let servers = ServerSet((1...count).map { ServerID($0) })
+      // The part of a client that picks a server and retries, here for group 0.
       let caller = StoreCaller(1, of: 0, at: servers, NodeConfiguration.settings.service)
       caller.call(StoreCommand.get("a").bytes)
 

@@ -8,7 +8,7 @@ final class SyncTrackingDisk: Sendable {
   private let full = Atomic(false)
   private let syncCount = Atomic(0)
 
-  var isDirty: Bool { dirty.load(ordering: .relaxed) }
+  var hasUnsyncedWrites: Bool { dirty.load(ordering: .relaxed) }
   var syncs: Int { syncCount.load(ordering: .relaxed) }
   func fill() { full.store(true, ordering: .relaxed) }
   func freeSpace() { full.store(false, ordering: .relaxed) }

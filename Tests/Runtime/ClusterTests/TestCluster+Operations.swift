@@ -26,10 +26,10 @@ extension TestCluster {
 
   func backUp(_ id: ServerID) throws { try Self.copy(folder(of: id), to: backup(of: id)) }
 
-  /// Restores a backup. By default it recreates the folder, which the server detects as a copy. `inPlace` overwrites
-  /// the files, as rolling back a volume snapshot does, which leaves no trace.
-  func restore(_ id: ServerID, inPlace: Bool = false) throws {
-    if !inPlace { try destroy(id) }
+  /// Replaces a server's files with its backup. By default it recreates the folder, which the server detects as a copy.
+  /// `inPlace` overwrites the files, as rolling back a volume snapshot does, which leaves no trace.
+  func restoreFolder(of id: ServerID, inPlace: Bool = false) throws {
+    if !inPlace { try killAndDeleteFolder(of: id) }
     try Self.copy(backup(of: id), to: folder(of: id))
   }
 
@@ -45,7 +45,7 @@ extension TestCluster {
   }
 
   /// Changes the `owner` file of a stopped server, in which it records its options and what it knows about its peers.
-  func editRecord(of id: ServerID, _ change: (inout FolderRecord) -> Void) throws {
+  func editOwnerFile(of id: ServerID, _ change: (inout FolderRecord) -> Void) throws {
     let file = folder(of: id).appending(path: FolderRecord.file)
     var record = try FolderRecord(decoding: Array(Data(contentsOf: file)))
     change(&record)
@@ -72,7 +72,7 @@ extension TestCluster {
       }, "\(turns) turns")
   }
 
-  /// Runs until no server leads or hears from a leader.
+  /// Runs until no server leads or hears from a leader, which is when none has leader stickiness.
   func awaitNoLeader() throws {
     try run(
       until: { nodes.values.allSatisfy { $0.servers.allSatisfy { $0.server.membership?.isSticky == false } } },

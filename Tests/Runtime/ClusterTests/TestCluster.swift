@@ -14,8 +14,9 @@ import Vocabulary
 /// their event loops after another, so a test waits for a state and never for a duration.
 final class TestCluster {
   typealias Server = Durable<ReadingServer<Batched<RedisStore>, PacedServer<PassthroughExecutor, AvailableServer>>>
-  /// The same server for the simulator, whose rules require that committed entries are applied at once.
-  typealias UnpacedServer = Durable<ReadingServer<Batched<RedisStore>, AvailableServer>>
+  /// The same server without `PacedServer`, which applies entries one per event. The simulator's rules require that
+  /// committed entries are applied at once.
+  typealias ServerForSimulator = Durable<ReadingServer<Batched<RedisStore>, AvailableServer>>
 
   private(set) var nodes: [ServerID: Node<Server>] = [:]
   private(set) var servers: ServerSet
@@ -23,7 +24,7 @@ final class TestCluster {
   private var redisPorts: [ServerID: UInt16] = [:]
   private(set) var statusPorts: [ServerID: UInt16] = [:]
   private let folder: URL
-  /// The lines that the servers have logged.
+  /// The servers' diagnostic messages.
   private(set) var logLines: [String] = []
 
   /// The timeout for an awaited state. It is generous, because the machine may be slow.
@@ -32,7 +33,7 @@ final class TestCluster {
   private static let maxRound = Duration.milliseconds(20)
 
   /// An optional proxy through which the other servers reach one of them, and which a test can cut.
-  private(set) var link: TrialLink?
+  private(set) var proxy: TrialLink?
   private var proxiedServer: ServerID?
 
   private let groups: Int
@@ -63,7 +64,7 @@ final class TestCluster {
     for id in servers { try allocatePorts(for: id) }
     if let proxiedServer, let address = addresses[proxiedServer] {
       self.proxiedServer = proxiedServer
-      link = try TrialLink(to: address)
+      proxy = try TrialLink(to: address)
     }
     try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
     for id in servers where startingServers { try start(id) }
@@ -87,8 +88,8 @@ final class TestCluster {
   /// The configuration of a server that has the addresses of `peers`, or of all servers by default.
   func configuration(_ id: ServerID, withAddressesOf peers: ServerSet? = nil) throws -> NodeConfiguration {
     var addresses = addresses.filter { peers?.contains($0.key) ?? true }
-    if let link, let proxiedServer, proxiedServer != id {
-      addresses[proxiedServer] = Address(host: "127.0.0.1", port: link.port)
+    if let proxy, let proxiedServer, proxiedServer != id {
+      addresses[proxiedServer] = Address(host: "127.0.0.1", port: proxy.port)
     }
     var configuration = try NodeConfiguration(
       id, of: name, at: addresses, redis: redisPorts[id].map { Address(host: "127.0.0.1", port: $0) },
@@ -169,7 +170,7 @@ final class TestCluster {
   func kill(_ id: ServerID) { nodes[id] = nil }
 
   /// Kills a server, and deletes its folder.
-  func destroy(_ id: ServerID) throws {
+  func killAndDeleteFolder(of id: ServerID) throws {
     kill(id)
     try FileManager.default.removeItem(at: folder.appending(path: "\(id)"))
   }
@@ -187,11 +188,11 @@ final class TestCluster {
       }
       for id in servers { try nodes[id]?.turn(waitingAtMost: .milliseconds(1)) }
       clock?.advance(by: tick)
-      guard let link else { continue }
+      guard let proxy else { continue }
       var sockets = WatchedSockets()
-      link.watch(&sockets)
+      proxy.watch(&sockets)
       sockets.wait(until: .now)
-      link.advance(sockets)
+      proxy.advance(sockets)
     }
   }
 

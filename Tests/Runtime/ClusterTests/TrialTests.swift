@@ -7,13 +7,14 @@ import Testing
 @testable import Cluster
 @testable import raft
 
-/// A *trial* (`lab cluster trial`) injects faults into real server processes, and checks their clients' history.
+/// The parts of `lab cluster trial`: its Redis clients, and its *links*, which are TCP proxies that it can cut.
 @Suite("Trial clients and links", .deadline)
 struct TrialTests {
   @Test(
     "a trial refuses only what the lesson's servers do not support",
     arguments: [("kill", 2), ("removal", 5), ("transfer", 7), ("operator", 7)])
   func lessons(fault: String, lesson: Int) throws {
+    // `--always` names a fault or an admin action for every round, and "operator" stands for any admin action.
     _ = try Trial(["--always", fault, "--lesson", "\(lesson)"])
     let error = #expect(throws: CommandError.self) { try Trial(["--always", fault, "--lesson", "\(lesson - 1)"]) }
     #expect(error?.message.contains("requires lesson \(lesson)") == true)

@@ -128,6 +128,7 @@ struct FaultTests {
       for code in Self.errorCodes[name, default: []].prefix(TestSize.choose(quick: 1, full: .max)) {
         let fault = SimulatedSystem.Fault.call(number + 1, code: code)
         let context: Comment = "\(name), call \(number + 1): \(SystemError(code))"
+        // A crash loses the unsynced data, whereas a killed process leaves it in the cache.
         let crashedSystem = SimulatedSystem(fault)
         let killedSystem = SimulatedSystem(fault)
         let outcome = runScript(on: crashedSystem)
@@ -142,7 +143,7 @@ struct FaultTests {
     }
   }
 
-  @Test("a write-back failure at any point is reported by the next sync")
+  @Test("a failure to write back cached data at any point is reported by the next sync")
   func writeBack() throws {
     let reference = SimulatedSystem()
     _ = runScript(on: reference)

@@ -23,6 +23,7 @@ struct HeldFileTests {
       let heldFile = try disk.hold("old")
       let openReader = reference == .openReader ? FileHandle(forReadingAtPath: "\(folder)/old") : nil
       if reference == .hardLink { try FileManager.default.linkItem(atPath: "\(folder)/old", toPath: "\(folder)/link") }
+      // A second `FileDisk` for the folder has no open files, so only the name still refers to the file.
       if reference == .originalName { disk = disk.forAnotherThread } else { try disk.perform(.remove("old")) }
 
       heldFile.shrinkIfReplaced()

@@ -28,6 +28,7 @@ struct JournalFormatTests {
   func format2() throws {
     let recovery = try Recovery(of: JournalFixtures.format2)
     #expect(recovery.state == JournalFixtures.states(learners: [5]).last)
+    // `repair` lists the writes that would upgrade the file or drop a torn tail.
     #expect(recovery.repair.isEmpty)
   }
 
@@ -100,6 +101,7 @@ struct JournalFormatTests {
     for count in 0...effects.count {
       for _ in 1...50 {
         var disk = MemoryDisk(DiskImage(files: files))
+        // A crash can lose any of the unsynced writes, and not only the latest.
         disk.faults.forgetsAnyWrite = true
         disk.faults.tearsWrites = true
         try disk.perform(Array(effects.prefix(count)))

@@ -16,9 +16,9 @@ struct KillTests {
     return [UInt8(length)] + (1..<length).map { _ in UInt8(random.below(256)) }
   }
 
-  /// Writes and syncs records, and acknowledges each by appending one byte to `log`. After every third record, it
-  /// rewrites the file under a temporary name and renames it.
-  static func write(in folder: String, calls: SystemCalls, acknowledging log: FileHandle) throws {
+  /// Writes and syncs records, and acknowledges each by appending one byte to `acknowledgments`. After every third
+  /// record, it rewrites the file under a temporary name and renames it.
+  static func write(in folder: String, calls: SystemCalls, acknowledgingIn acknowledgments: FileHandle) throws {
     var disk = try FileDisk(folder: folder, calls: calls)
     var contents: [UInt8] = []
     for number in 1...100 {
@@ -32,7 +32,7 @@ struct KillTests {
         try disk.perform(.rename("new", to: "records"))
         try disk.sync()
       }
-      try log.write(contentsOf: [0x2E])
+      try acknowledgments.write(contentsOf: [0x2E])
     }
   }
 
@@ -69,18 +69,19 @@ struct KillTests {
     let folder = Self.folder(of: getpid())
     defer { try? FileManager.default.removeItem(atPath: folder) }
     try FileManager.default.createDirectory(atPath: folder, withIntermediateDirectories: true)
-    let log = folder + "/acknowledged"
-    try Data().write(to: URL(filePath: log))
+    let acknowledgmentsPath = folder + "/acknowledged"
+    try Data().write(to: URL(filePath: acknowledgmentsPath))
     try Data("\(fatalCall)".utf8).write(to: URL(filePath: folder + "/limit"))
 
     await #expect(processExitsWith: .signal(SIGKILL)) {
       let folder = KillTests.folder(of: getppid())
       let fatalCall = try #require(Int(try String(contentsOfFile: folder + "/limit", encoding: .utf8)))
-      let log = try #require(FileHandle(forWritingAtPath: folder + "/acknowledged"))
-      try KillTests.write(in: folder + "/disk", calls: KillTests.calls(killedAt: fatalCall), acknowledging: log)
+      let acknowledgments = try #require(FileHandle(forWritingAtPath: folder + "/acknowledged"))
+      try KillTests.write(
+        in: folder + "/disk", calls: KillTests.calls(killedAt: fatalCall), acknowledgingIn: acknowledgments)
     }
 
-    let count = try Data(contentsOf: URL(filePath: log)).count
+    let count = try Data(contentsOf: URL(filePath: acknowledgmentsPath)).count
     guard FileManager.default.fileExists(atPath: folder + "/disk") else { return count }
     let storedBytes = try FileDisk(folder: folder + "/disk").files()["records"] ?? []
     let expected = (0..<count).flatMap { Self.record($0 + 1) }

@@ -14,6 +14,7 @@ struct ClientTests {
     try await TestService.withServers(3) { service in
       let nodes = try await service.startAll()
       let client = try service.client()
+      // `append` returns its command position.
       let positions = try await withThrowingTaskGroup(of: [Int: String].self) { group in
         for caller in 0..<64 {
           group.addTask {
@@ -103,6 +104,7 @@ struct ClientTests {
       let tasks = [.append("a"), .clear, .append("b")].map { (command: NewerTextList.Command) in
         Task { try await client.submit(command, timeout: timeout) }
       }
+      // Wait until the client's event loop has queued all three commands.
       try await waitUntil { client.loop.pendingCalls == 3 }
       try await service.start(1)
       #expect(Set([try await tasks[0].value, try await tasks[2].value]) == ["1", "2"])
@@ -117,6 +119,7 @@ struct ClientTests {
       let node = try await service.start(1)
       let client = try service.client()
       let text = String(repeating: "x", count: CallBatch.maxCallSize - 30)
+      // The query `.filler` and the command `.reply` return a text of the given size.
       try await withThrowingTaskGroup(of: Int.self) { group in
         for _ in 1...5 {
           group.addTask { try await client.append(text) }

@@ -7,41 +7,41 @@ import Vocabulary
 @testable import RaftCluster
 
 /// A version of a service that keeps a limited number of items.
-private protocol Bounded: ReplicatedStateMachine, Codable where Command == Int, Output == Int {
+private protocol BoundedList: ReplicatedStateMachine, Codable where Command == Int, Output == Int {
   var capacity: Int { get }
   var items: [Int] { get set }
 }
 
-extension Bounded {
+extension BoundedList {
   mutating func apply(_ item: Int, at position: Int) -> Int {
     if items.count < capacity { items.append(item) }
     return position
   }
 }
 
-private struct CapacityThree: Bounded {
+private struct CapacityThree: BoundedList {
   var capacity = 3
   var items: [Int] = []
 }
 
-private struct CapacityOne: Bounded {
+private struct CapacityOne: BoundedList {
   var capacity = 1
   var items: [Int] = []
 }
 
-private struct WithOptional: Bounded {
+private struct WithOptional: BoundedList {
   var capacity = 3
   var items: [Int] = []
   var note: String?
 }
 
-private struct WithRequired: Bounded {
+private struct WithRequired: BoundedList {
   var capacity = 3
   var items: [Int] = []
   var note = ""
 }
 
-private struct ConstantCapacity: Bounded {
+private struct ConstantCapacity: BoundedList {
   enum CodingKeys: CodingKey { case capacity, items }
   let capacity = 1
   var items: [Int] = []
@@ -61,13 +61,14 @@ private func fixture(_ name: String) throws -> [UInt8] {
   try Array(Data(contentsOf: URL(filePath: #filePath).deletingLastPathComponent().appending(path: "Fixtures/\(name)")))
 }
 
+/// The first leader writes its state machine's initial state to the log, so that all versions start from the same one.
 @Suite("Replicas do not diverge silently", .deadline)
 struct DivergenceTests {
   private let timeout = TestService.timeout
 
   @Test("a changed initial value affects neither a restarted server nor a new one")
   func initialValue() async throws {
-    try await TestService.withServers(1, spares: 1) { service in
+    try await TestService.withServers(1, joiningLater: 1) { service in
       let first = try await service.start(1, as: CapacityThree.self)
       for item in 1...4 { try await first.submit(item, timeout: timeout) }
       try await service.stop(1)
@@ -77,7 +78,7 @@ struct DivergenceTests {
         nodes[1].status.learners == [2] && nodes[1].status.commitIndex == nodes[0].status.lastIndex
       }
       for node in nodes { #expect(await node.states.first { _ in true }?.items == [1, 2, 3]) }
-      #expect(service.log.withLock { $0.filter { $0.hasPrefix("warning:") } } == [])
+      #expect(service.logLines.withLock { $0.filter { $0.hasPrefix("warning:") } } == [])
     }
   }
 
@@ -88,7 +89,7 @@ struct DivergenceTests {
       try await service.stop(1)
       try await service.start(1, as: ConstantCapacity.self).submit(2, timeout: timeout)
       let warning = "warning: the property \"capacity\" is 3 in the cluster's initial state, but S1 restores it as 1."
-      #expect(service.log.withLock { $0.count { $0.hasPrefix(warning) } } == 1)
+      #expect(service.logLines.withLock { $0.count { $0.hasPrefix(warning) } } == 1)
     }
   }
 
@@ -103,7 +104,7 @@ struct DivergenceTests {
 
   @Test("a log without an initial state gets one, which then also governs the commands before it")
   func lateInitialState() throws {
-    let log = sessionLog([try batch(.commands, [1, 2]), try batch(.commands, [3, 4])])
+    let log = logOfOneSession([try batch(.commands, [1, 2]), try batch(.commands, [3, 4])])
     var leader = try SteppedServer<CapacityThree>(log: log)
     leader.becomeLeader()
     leader.finishWork()
@@ -129,7 +130,7 @@ struct DivergenceTests {
 
   @Test("a leader that cannot apply the log adds neither its initial state nor a command")
   func wrongService() throws {
-    var node = try SteppedServer<TextList>(log: sessionLog([batch(.commands, [1])]))
+    var node = try SteppedServer<TextList>(log: logOfOneSession([batch(.commands, [1])]))
     node.becomeLeader()
     let last = node.server.status.last
     node.send(try batch(.commands, [TextList.Command.append("a")]), number: 3)
@@ -138,10 +139,11 @@ struct DivergenceTests {
     #expect(node.server.status.last == last)
   }
 
-  @Test("a restore's minimum position only raises the position", arguments: [(1000, 1000), (2, 3)])
+  @Test(
+    "the minimum command position that a restore sets never lowers the position", arguments: [(1000, 1000), (2, 3)])
   func minPosition(minimum: Int, next: Int) throws {
     let raisePosition = TypedFormat.command(minPosition: minimum)
-    var node = try SteppedServer<CapacityThree>(log: sessionLog([batch(.commands, [1, 2]), raisePosition]))
+    var node = try SteppedServer<CapacityThree>(log: logOfOneSession([batch(.commands, [1, 2]), raisePosition]))
     node.becomeLeader()
     node.send(raisePosition, number: 4)
     node.send(try batch(.commands, [3]), number: 5)
@@ -150,6 +152,7 @@ struct DivergenceTests {
     #expect(try node.answers.last?.answer.results() == [next])
   }
 
+  /// A *snapshot point* is a log entry at which every server takes a snapshot. The interval is in bytes of entries.
   @Test("a follower takes its snapshot at the leader's snapshot points, or by itself after two intervals")
   func snapshotPoints() throws {
     func snapshotRequests(_ log: [[UInt8]], interval: Int?) throws -> [Index] {
@@ -185,7 +188,7 @@ struct DivergenceTests {
     }
   }
 
-  @Test("only digests of the same position are compared, and a later match clears a difference")
+  @Test("only checksums of states at the same command position are compared, and a later match clears a difference")
   func comparison() {
     var digests = DigestComparison()
     #expect(digests.add(StateDigest(of: [1], at: 5), of: 2) == [])

@@ -17,6 +17,7 @@ struct IdentityTests {
       let folder = try service.configuration(1).folder
       var files: [String: [UInt8]] = [:]
       for name in ["owner", "journal"] { files[name] = Array(try Data(contentsOf: URL(filePath: "\(folder)/\(name)"))) }
+      // Read the backup with all checks, some of which `trusting` would skip.
       let backup = try Backup(files, in: folder, trusting: false)
       #expect(backup.services == [.typed])
       try FileManager.default.removeItem(atPath: folder)

@@ -47,7 +47,7 @@ private func withCallCounts(_ test: (_ calls: (String) -> Int) throws -> Void) r
 struct LoadTests {
   @Test("replay and catch-up run one slow command per step", arguments: [true, false])
   func replay(asLeader: Bool) throws {
-    var node = try SteppedServer<SlowCounter>(log: sessionLog([commands(5), commands(5)]))
+    var node = try SteppedServer<SlowCounter>(log: logOfOneSession([commands(5), commands(5)]))
     if asLeader { node.becomeLeader() } else { node.commit(through: 3) }
     #expect((node.state.count, node.server.status.commitIndex) == (0, 0))
 
@@ -63,7 +63,7 @@ struct LoadTests {
   @Test("a batch is validated in steps, and its retries add no entry and no execution")
   func retries() throws {
     try withCallCounts { calls in
-      var node = try SteppedServer<SlowCounter>(log: sessionLog([]))
+      var node = try SteppedServer<SlowCounter>(log: logOfOneSession([]))
       node.becomeLeader()
       node.finishWork()
       let last = node.server.status.last.index
@@ -104,9 +104,9 @@ struct LoadTests {
     }
   }
 
-  @Test("a query waits for the committed commands, which a follower's observer may already have seen")
+  @Test("a query waits for the committed commands, whose effects a follower may already have published")
   func readIndex() throws {
-    var node = try SteppedServer<SlowCounter>(log: sessionLog([]))
+    var node = try SteppedServer<SlowCounter>(log: logOfOneSession([]))
     node.becomeLeader()
     node.send(try commands(6), number: 2)
     while node.state.count == 0 { node.step() }
@@ -117,7 +117,7 @@ struct LoadTests {
 
   @Test("a snapshot that begins during a batch contains all of it, with its results")
   func snapshotDuringBatch() throws {
-    var node = try SteppedServer<SlowCounter>(log: sessionLog([commands(3), commands(3)]))
+    var node = try SteppedServer<SlowCounter>(log: logOfOneSession([commands(3), commands(3)]))
     node.commit(through: 3)
     while node.state.count == 0 { node.step() }
     let snapshot = try node.server.checkedSnapshot()
@@ -136,6 +136,7 @@ struct LoadTests {
 
   @Test("batches grow while they are fast, even on a slow network, and shrink after a slow one", arguments: [1, 400])
   func batchLimit(roundTrip: Int) {
+    // The maximum number of calls in a batch, which adapts to the time that each batch takes.
     var limit = BatchLimit()
     for _ in 1...5 { limit.record(limit.count, in: .milliseconds(roundTrip)) }
     #expect(limit.count == 256)

@@ -19,7 +19,7 @@ struct NodeTests {
     }
   }
 
-  @Test("cancellation releases the port and the folder, and positions continue after a snapshot and a restart")
+  @Test("cancellation releases the port and the folder, and command positions continue after a snapshot and a restart")
   func restart() async throws {
     try await TestService.withServers(1, options: { $0.settings.snapshots.interval = 200 }) { service in
       let first = try await service.start(1)
@@ -27,7 +27,7 @@ struct NodeTests {
       try await waitUntil { first.status.snapshotIndex > 0 }
       try await service.stop(1)
       await #expect(throws: RaftError.notExecuted(.stopped)) { try await first.submit(.append("late")) }
-      // A stopped node's leadership sequence ends after one element.
+      // A stopped node's `leadership`, an async sequence of the changes of leader, ends after one element.
       #expect(await first.leadership.reduce(0) { count, _ in count + 1 } == 1)
       #expect(try await service.start(1).submit(.append("b"), timeout: timeout) == "21")
     }
@@ -40,11 +40,11 @@ struct NodeTests {
       try await oldLeader.submit(.append("a"), timeout: timeout)
       try await service.stop(oldLeader.status.id)
       #expect(
-        service.log.withLock { $0 }.contains { $0.hasPrefix("\(oldLeader.status.id) is transferring leadership") })
+        service.logLines.withLock { $0 }.contains { $0.hasPrefix("\(oldLeader.status.id) is transferring leadership") })
     }
   }
 
-  @Test("the body runs on the caller's actor, and run returns its result or error")
+  @Test("the closure passed to `run` runs on the caller's actor, and `run` returns its result or error")
   @MainActor
   func scope() async throws {
     struct BodyError: Error {}
@@ -97,7 +97,7 @@ struct NodeTests {
     }
   }
 
-  @Test("a failure while running cancels the body, and run throws it")
+  @Test("a failure while running cancels the closure passed to `run`, and `run` throws it")
   func failure() async throws {
     try await TestService.withServers(3) { service in
       let newer = [
@@ -137,7 +137,7 @@ struct NodeTests {
 
   @Test("a client follows the cluster to a server that was added after it connected")
   func membership() async throws {
-    try await TestService.withServers(1, spares: 1) { service in
+    try await TestService.withServers(1, joiningLater: 1) { service in
       let first = try await service.start(1)
       let client = try service.client()
       let reader = try service.client()

@@ -22,6 +22,7 @@ private struct CopyCounter: ReplicatedStateMachine, Codable {
   }
 }
 
+/// An *observer* is a task that iterates over a node's `states`, an async sequence of copies of its state machine.
 @Suite("Observing the applied state", .deadline)
 struct ObservationTests {
   private let timeout = TestService.timeout
@@ -89,6 +90,7 @@ struct ObservationTests {
     #expect(throttle.delay(at: start) == nil)
     throttle.recordDelivery(at: start)
     #expect(throttle.delay(at: start + .milliseconds(30)) == nil)
+    // The next state is due after 20 times the slowest iteration of the event loop since the last delivery.
     for cost in [50, 1] { throttle.recordRound(costing: .milliseconds(cost)) }
     #expect(throttle.delay(at: start) == .seconds(1))
   }

@@ -12,9 +12,9 @@ struct OutcomeTests {
   @Test("a cancelled command is unknown once it is sent, and retries omit it")
   func cancellation() async throws {
     let server = try ScriptedServer()
-    let sent = server.append("sent")
+    let sent = server.submitFromClient("sent")
     #expect(try await server.nextBatch().calls.map(\.isEmpty) == [false])
-    let queued = server.append("queued")
+    let queued = server.submitFromClient("queued")
     try await waitUntil { server.client.loop.pendingCalls == 2 }
     for task in [queued, sent] { task.cancel() }
     await #expect(throws: RaftError.outcomeUnknown(.cancelled)) { try await sent.value }
@@ -27,16 +27,16 @@ struct OutcomeTests {
     let expected = RaftError.Cause.timedOut("no leader replied")
     var server = try ScriptedServer()
     var timeout = Duration.seconds(1)
-    var sent = server.append("sent", timeout: timeout)
+    var sent = server.submitFromClient("sent", timeout: timeout)
     // On a busy machine, the command can time out before it is sent.
     var limit = LoopLimit(6)
     while try await server.nextBatch().calls.isEmpty {
       try limit.check()
       server = try ScriptedServer()
       timeout = timeout * 4
-      sent = server.append("sent", timeout: timeout)
+      sent = server.submitFromClient("sent", timeout: timeout)
     }
-    let queued = server.append("queued", timeout: .seconds(1))
+    let queued = server.submitFromClient("queued", timeout: .seconds(1))
     await #expect(throws: RaftError.notExecuted(expected)) { try await queued.value }
     await #expect(throws: RaftError.outcomeUnknown(expected)) { try await sent.value }
     server.disconnect()
@@ -46,12 +46,12 @@ struct OutcomeTests {
   func backlog() async throws {
     let server = try ScriptedServer()
     func timesOut(_ reason: String) async -> Bool {
-      guard case .failure(let error) = await server.append("late", timeout: .milliseconds(20)).result else {
+      guard case .failure(let error) = await server.submitFromClient("late", timeout: .milliseconds(20)).result else {
         return false
       }
       return error as? RaftError == .notExecuted(.timedOut(reason))
     }
-    let calls = (0..<1000).map { server.append("\($0)") }
+    let calls = (0..<1000).map { server.submitFromClient("\($0)") }
     defer { for call in calls { call.cancel() } }
     try await waitUntil { server.client.loop.pendingCalls == calls.count }
 
@@ -76,10 +76,11 @@ struct OutcomeTests {
       (.refused("no"), .refused("the leader refused it: no")),
     ],
     Interruption.allCases)
-  func secondCopy(rejection: (answer: Response.Answer, cause: RaftError.Cause), interruption: Interruption) async throws
+  func rejectedRetransmission(rejection: (answer: Response.Answer, cause: RaftError.Cause), interruption: Interruption)
+    async throws
   {
     let server = try ScriptedServer()
-    let call = server.append("a")
+    let call = server.submitFromClient("a")
     let number = try await server.nextBatch().number
     switch interruption {
     case .redirect: server.respond(.redirected(to: nil), to: number)
@@ -94,7 +95,7 @@ struct OutcomeTests {
   @Test("a slow server's refusal is conclusive, although the command was sent again")
   func slowRefusal() async throws {
     let server = try ScriptedServer()
-    let call = server.append("a")
+    let call = server.submitFromClient("a")
     _ = try await server.nextBatch()
     server.respond(.refused("no"), to: try await server.nextBatch().number)
     await #expect(throws: RaftError.notExecuted(.refused("the leader refused it: no"))) { try await call.value }
@@ -103,10 +104,10 @@ struct OutcomeTests {
   @Test("a refusal is not conclusive if a retry has omitted a command, which may have been the invalid one")
   func changedRetry() async throws {
     let server = try ScriptedServer()
-    let first = server.append("first")
+    let first = server.submitFromClient("first")
     let previousNumber = try await server.nextBatch().number
-    let kept = server.append("kept")
-    let cancelled = server.append("cancelled")
+    let kept = server.submitFromClient("kept")
+    let cancelled = server.submitFromClient("cancelled")
     try await waitUntil { server.client.loop.pendingCalls == 3 }
     server.respond(.done(Batch([Array(#""ok""#.utf8)]).bytes), to: previousNumber)
     _ = try await first.value
@@ -117,12 +118,14 @@ struct OutcomeTests {
     await #expect(throws: RaftError.outcomeUnknown(.refused("the leader refused it: no"))) { try await kept.value }
   }
 
-  @Test("a channel resends its request when a server announces a new leader")
+  @Test("a client resends its batch when a server announces a new leader")
   func newLeader() throws {
     let cluster = KnownCluster("test", running: .typed, at: [1: Address(host: "127.0.0.1", port: 1)], password: nil)
+    // The channel sends a client's batches of commands, and its `caller` picks the server.
     let channel = BatchChannel(.commands, ServerConnections(to: cluster))
     channel.caller.call([], isBatched: false)
     #expect(channel.caller.takeRequest()?.to == 1)
+    // S1 announces that S2 leads term 7.
     channel.receive(.adminCommand(["LEADER", "2", "7"], from: 1), from: 1)
     #expect(channel.caller.takeRequest()?.to == 2)
   }
@@ -137,34 +140,34 @@ struct OutcomeTests {
       #expect(try await call.value == "ok")
       return number
     }
-    let first = try await complete(server.append("a"), after: 0)
+    let first = try await complete(server.submitFromClient("a"), after: 0)
     try await Task.sleep(for: BatchChannel.maxIdleTime)
-    let call = server.append("b")
+    let call = server.submitFromClient("b")
     #expect(try await server.nextBatch(after: first).calls == [])
-    let probe = try await server.nextBatch(after: first).number
-    server.respond(.expired, to: probe)
-    _ = try await complete(call, after: probe)
+    let emptyBatchNumber = try await server.nextBatch(after: first).number
+    server.respond(.expired, to: emptyBatchNumber)
+    _ = try await complete(call, after: emptyBatchNumber)
   }
 
   @Test("a change whose result is lost is retried, and succeeds if it has completed", arguments: [true, false])
   func lostResult(disconnects: Bool) async throws {
     let server = try ScriptedServer()
-    let change = server.add(2)
-    #expect(try await server.nextCommand(voters: [1]) == ["ADD", "2"])
+    let change = server.requestAdditionFromClient(of: 2)
+    #expect(try await server.nextAdminCommand(reportingVoters: [1]) == ["ADD", "2"])
     if disconnects { server.disconnect() }
-    try await server.refuseCommands(voters: [1, 2])
+    try await server.refuseAdminCommands(reportingVoters: [1, 2])
     try await change.value
   }
 
   @Test("a change stays unknown after one unknown attempt")
   func staysUnknown() async throws {
     let server = try ScriptedServer()
-    let change = server.add(2)
+    let change = server.requestAdditionFromClient(of: 2)
     for result in [AdminResult.unknown("deposed"), .failed("no"), .tooEarly("no leader")] {
-      #expect(try await server.nextCommand(voters: [1]) == ["ADD", "2"])
+      #expect(try await server.nextAdminCommand(reportingVoters: [1]) == ["ADD", "2"])
       server.send(.adminResult(result, to: 1))
     }
-    #expect(try await server.nextCommand(voters: nil) == ["STATUS"])
+    #expect(try await server.nextAdminCommand(reportingVoters: nil) == ["STATUS"])
     change.cancel()
     await #expect(throws: RaftError.outcomeUnknown(.cancelled)) { try await change.value }
   }
@@ -172,8 +175,8 @@ struct OutcomeTests {
   @Test("a change is not sent to a server that does not respond")
   func pausedServer() async throws {
     let server = try ScriptedServer()
-    let change = server.add(2)
-    for _ in 1...2 { #expect(try await server.nextCommand(voters: nil) == ["STATUS"]) }
+    let change = server.requestAdditionFromClient(of: 2)
+    for _ in 1...2 { #expect(try await server.nextAdminCommand(reportingVoters: nil) == ["STATUS"]) }
     change.cancel()
     await #expect(throws: RaftError.notExecuted(.cancelled)) { try await change.value }
   }
@@ -182,9 +185,9 @@ struct OutcomeTests {
   func lostStatus() async throws {
     let server = try ScriptedServer()
     let status = Task { [client = server.client] in try await client.status(of: 1, timeout: TestService.timeout) }
-    _ = try await server.nextCommand(voters: nil)
+    _ = try await server.nextAdminCommand(reportingVoters: nil)
     server.disconnect()
-    try await server.refuseCommands(voters: [1, 2])
+    try await server.refuseAdminCommands(reportingVoters: [1, 2])
     #expect(try await status.value.voters == [1, 2])
   }
 }

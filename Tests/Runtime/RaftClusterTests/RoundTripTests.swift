@@ -104,7 +104,7 @@ struct RoundTripTests {
     try expectRoundTrip(EncodesNothing())
   }
 
-  @Test("an earlier release's snapshot with a bare NaN is restored")
+  @Test("an earlier release's snapshot with an unquoted NaN is restored")
   func fixture() throws {
     struct Prices: ReplicatedStateMachine, Codable {
       var note = ""
@@ -122,7 +122,7 @@ struct RoundTripTests {
     #expect(throws: (any Error).self) { try CanonicalJSON.decode(Array("[NaN,\(element)]".utf8)) as [Decimal] }
   }
 
-  @Test("both sides refuse a command with a Decimal NaN")
+  @Test("both the encoder and the decoder refuse a command with a Decimal NaN")
   func command() throws {
     let command = Property(value: Decimal.nan)
     let encodingError = #expect(throws: (any Error).self) { try CanonicalJSON.encodeCommand(command) }

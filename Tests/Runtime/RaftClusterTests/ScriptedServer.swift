@@ -18,12 +18,12 @@ final class ScriptedServer {
   }
 
   /// Makes the client submit a command.
-  func append(_ text: String, timeout: Duration = TestService.timeout) -> Task<String, any Error> {
+  func submitFromClient(_ text: String, timeout: Duration = TestService.timeout) -> Task<String, any Error> {
     Task { [client] in try await client.submit(.append(text), timeout: timeout) }
   }
 
   /// Makes the client request the addition of a server.
-  func add(_ id: ServerID) -> Task<Void, any Error> {
+  func requestAdditionFromClient(of id: ServerID) -> Task<Void, any Error> {
     Task { [client] in try await client.changeMembership(.add(id), timeout: TestService.timeout) }
   }
 
@@ -65,7 +65,7 @@ final class ScriptedServer {
   }
 
   /// Waits for an admin command. If `voters` is given, it answers and skips status requests.
-  func nextCommand(voters: ServerSet?) async throws -> [String] {
+  func nextAdminCommand(reportingVoters voters: ServerSet?) async throws -> [String] {
     try await next { frame in
       guard case .adminCommand(let arguments, _, _) = frame else { return nil }
       guard arguments == ["STATUS"], let voters else { return arguments }
@@ -81,7 +81,7 @@ final class ScriptedServer {
   }
 
   /// Refuses every admin command until the client has no call left.
-  func refuseCommands(voters: ServerSet) async throws {
+  func refuseAdminCommands(reportingVoters voters: ServerSet) async throws {
     try await waitUntil {
       _ = try poll { frame -> Never? in
         guard case .adminCommand(let arguments, _, _) = frame else { return nil }

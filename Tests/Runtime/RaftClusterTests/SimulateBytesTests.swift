@@ -61,6 +61,7 @@ struct SimulateBytesTests {
     "a failure names the mistake",
     arguments: [
       (Bug.wrongValue, SimulationFailure.Kind.query, "result, read:"), (.writingRead, .query, "sum, apply:"),
+      // `.workload` means that a generated command made the state machine fail.
       (.forgottenOnRestore, .snapshot, "sum, restored:"), (.fatalError, .workload, "overflow"),
       (.batchSize, .nondeterminism, "differs from a sequential replay"),
       (.localEvents, .nondeterminism, "differs from a sequential replay"),
@@ -69,7 +70,7 @@ struct SimulateBytesTests {
     let failure = try #require(throws: SimulationFailure.self) {
       try Bug.$injected.withValue(bug) { try Sum.runSimulation() }
     }
-    // With this variable set, the test prints the message so that its wording can be reviewed.
+    // `RAFTLABS_TELL` makes tests emit their generated output: here the message, so that its wording can be reviewed.
     if ProcessInfo.processInfo.environment["RAFTLABS_TELL"] != nil { print("\(bug): \(failure)\n") }
     #expect(failure.kind == kind)
     #expect(failure.description.contains(phrase))

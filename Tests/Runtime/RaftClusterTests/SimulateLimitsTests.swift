@@ -4,13 +4,13 @@ import TestTraits
 import Testing
 
 /// A command or query is a decimal number, and its result is a string of that length.
-private struct Filler: ReplicatedStateMachine, Codable {
+private struct TextOfRequestedLength: ReplicatedStateMachine, Codable {
   func apply(_ command: String, at position: Int) -> String { answer(command) }
   func answer(_ query: String) -> String { String(repeating: "x", count: Int(query) ?? 0) }
 }
 
-/// A byte-level state machine that ignores its commands.
-private struct Sink: ReadableMachine {
+/// A byte-level state machine.
+private struct IgnoresCommands: ReadableMachine {
   init() {}
   init(serialized: [UInt8]) {}
   var serialized: [UInt8] { [] }
@@ -28,18 +28,21 @@ struct SimulateLimitsTests {
     // Calls are limited to 1 MiB, and results to 16 MiB. Exceed one of the limits by one byte.
     let call = limit == 1 << 20 ? largestCall + "x" : "\(limit - 1)"
     let failure = #expect(throws: SimulationFailure.self) {
-      try Filler.simulate(commands: { _, _ in isQuery ? "" : call }, queries: { _, _ in isQuery ? call : "" })
+      try TextOfRequestedLength.simulate(
+        commands: { _, _ in isQuery ? "" : call }, queries: { _, _ in isQuery ? call : "" })
     }
     #expect(failure?.description.contains("it has \(limit + 1) bytes, but the limit is \(limit)") == true)
   }
 
   @Test("a command at the limit is accepted")
-  func atLimit() throws { #expect(try Filler.simulate(seeds: 1...1, calls: 1) { _, _ in largestCall }.calls == 1) }
+  func atLimit() throws {
+    #expect(try TextOfRequestedLength.simulate(seeds: 1...1, calls: 1) { _, _ in largestCall }.calls == 1)
+  }
 
   @Test("an oversized byte-level command is rejected")
   func bytes() {
     let failure = #expect(throws: SimulationFailure.self) {
-      try Sink.simulate(calls: 1) { _, _ in Array(repeating: 0, count: 1 << 22) }
+      try IgnoresCommands.simulate(calls: 1) { _, _ in Array(repeating: 0, count: 1 << 22) }
     }
     #expect(failure?.description.contains("it has 4194304 bytes, but the limit is 4193280") == true)
   }

@@ -50,6 +50,7 @@ private struct Locks: ReplicatedStateMachine {
     }
   }
 
+  /// The number that a successful `acquire` returns: normally, how many locks have been granted.
   private var token: Int {
     switch Bug.injected {
     case .randomToken: .random(in: 0...999)
@@ -126,7 +127,7 @@ struct SimulateTests {
     let failure = try #require(throws: SimulationFailure.self) {
       try Bug.$injected.withValue(bug) { try Locks.runSimulation() }
     }
-    // With this variable set, the test prints the message so that its wording can be reviewed.
+    // `RAFTLABS_TELL` makes tests emit their generated output: here the message, so that its wording can be reviewed.
     if ProcessInfo.processInfo.environment["RAFTLABS_TELL"] != nil { print("\(bug): \(failure)\n") }
     #expect(failure.kind == kind)
     #expect(failure.description.contains(phrase))
@@ -218,6 +219,7 @@ struct SimulateTests {
     }
     try Price.simulate(seeds: 1...1, calls: 40) { _, random in Decimal(random.next() % 4) }
     let failure = #expect(throws: SimulationFailure.self) { try Price.simulate { _, _ in .nan } }
+    // `.workload` blames the generated calls.
     #expect(failure?.kind == .workload)
   }
 

@@ -104,8 +104,8 @@ struct SnapshotCheckTests {
   @Test("a large state with nested collections and Foundation's types is canonical")
   func nested() throws {
     struct Nested: ReplicatedStateMachine, Codable {
-      enum Slot: Codable { case some(Set<Int>?), none }
-      var slots: [Set<String>: [Int: Slot]] = [["a", "b"]: [1: .some([1, 2]), 2: .none], []: [:]]
+      enum OptionalSet: Codable { case some(Set<Int>?), none }
+      var sets: [Set<String>: [Int: OptionalSet]] = [["a", "b"]: [1: .some([1, 2]), 2: .none], []: [:]]
       var ids = [UUID(): Date(timeIntervalSince1970: 1), UUID(): nil]
       var data = Data(count: 20_000)
       var link = URL(string: "a:b")
@@ -115,7 +115,7 @@ struct SnapshotCheckTests {
     #expect(try Nested().checkedSnapshot().isCanonical)
   }
 
-  @Test("a Decimal with trailing zeros is not a loss")
+  @Test("a Decimal with trailing zeros is accepted, but is not canonical")
   func nonCompactDecimal() throws {
     struct Fields: Decodable {
       let decimal: Decimal

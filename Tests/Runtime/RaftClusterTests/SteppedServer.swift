@@ -5,8 +5,8 @@ import Vocabulary
 
 @testable import RaftCluster
 
-/// A `TypedServer` whose events the test delivers one by one. A simulated S2 grants or acknowledges each of S1's
-/// requests.
+/// The Raft server inside a `RaftNode`, whose events the test delivers one by one. A simulated S2 grants or
+/// acknowledges each of S1's requests.
 struct SteppedServer<Machine: ReplicatedStateMachine> {
   var server: TypedServer<Machine>
   /// Whether the server has armed its work timer, with which it divides slow work into steps.
@@ -75,7 +75,7 @@ func batch(_ kind: CallBatch.Kind, _ calls: some Sequence<some Encodable>) throw
 }
 
 /// The log of a client that opens session 1, and then sends these batches.
-func sessionLog(_ batches: [[UInt8]]) -> [[UInt8]] {
+func logOfOneSession(_ batches: [[UInt8]]) -> [[UInt8]] {
   let calls: [Request.Call] = [.open] + batches.map { .command($0, in: 1) }
   return zip(1..., calls).map { LogCommand(Request(number: $0, $1), at: .zero, limits: SessionLimits()).bytes }
 }

@@ -6,23 +6,24 @@ import Testing
 
 /// The addresses and folders of a test's nodes, which run in tasks of their own.
 final class TestService: Sendable {
-  /// In a full run, other suites can keep a suspended test from resuming for many minutes.
+  /// When all tests run together, other suites can keep a suspended test from resuming for many minutes.
   static let timeout = Duration.seconds(20 * 60)
   /// The other test targets use ports from 20,000 on.
   private static let nextPort = Locked(UInt16.random(in: 10_000...18_000))
 
   let addresses: [ServerID: Address]
   let folder = FileManager.default.temporaryDirectory.appending(path: "service-\(UUID())")
-  /// The log lines of all nodes.
-  let log = Locked<[String]>([])
+  /// The diagnostic messages of all nodes.
+  let logLines = Locked<[String]>([])
   private let initialMembers: Int
   private let options: @Sendable (inout NodeConfiguration) -> Void
   private let tasks = Locked<[ServerID: Task<Void, any Error>]>([:])
 
-  private init(initialMembers: Int, spares: Int, options: @escaping @Sendable (inout NodeConfiguration) -> Void) throws
+  private init(initialMembers: Int, joiningLater: Int, options: @escaping @Sendable (inout NodeConfiguration) -> Void)
+    throws
   {
     let ports = try Self.nextPort.withLock { next in
-      let ports = try Address.freePorts(initialMembers + spares, from: next)
+      let ports = try Address.freePorts(initialMembers + joiningLater, from: next)
       next = (ports.last ?? next) + 1
       return ports
     }
@@ -33,13 +34,14 @@ final class TestService: Sendable {
     try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
   }
 
-  /// Runs a test, and then stops its nodes and removes their folders. `spares` is the number of additional servers that
-  /// can join the cluster.
+  /// Runs a test, and then stops its nodes and removes their folders. `joiningLater` is the number of additional
+  /// servers that can join the cluster.
   static func withServers(
-    _ initialMembers: Int, spares: Int = 0, options: @escaping @Sendable (inout NodeConfiguration) -> Void = { _ in },
+    _ initialMembers: Int, joiningLater: Int = 0,
+    options: @escaping @Sendable (inout NodeConfiguration) -> Void = { _ in },
     isolation: isolated (any Actor)? = #isolation, _ test: (TestService) async throws -> Void
   ) async throws {
-    let service = try TestService(initialMembers: initialMembers, spares: spares, options: options)
+    let service = try TestService(initialMembers: initialMembers, joiningLater: joiningLater, options: options)
     do { try await test(service) } catch { Issue.record(error) }
     for id in service.addresses.keys { try await service.stop(id) }
     try FileManager.default.removeItem(at: service.folder)
@@ -61,7 +63,7 @@ final class TestService: Sendable {
     let (nodes, started) = AsyncStream.makeStream(of: RaftNode<Machine>.self)
     let task = Task {
       defer { started.finish() }
-      let record: @Sendable (String) -> Void = { [log] line in log.withLock { $0.append(line) } }
+      let record: @Sendable (String) -> Void = { [logLines] line in logLines.withLock { $0.append(line) } }
       try await RaftNode<Machine>.run(configuration, log: record) { node in
         started.yield(node)
         for await _ in node.leadership {}

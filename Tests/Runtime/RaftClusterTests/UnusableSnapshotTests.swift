@@ -4,7 +4,7 @@ import TestTraits
 import Testing
 
 /// Its snapshot cannot be taken while its value is -1, and cannot be restored while it is -2.
-private struct Fragile: ReplicatedStateMachine {
+private struct FailsToSnapshot: ReplicatedStateMachine {
   struct Invalid: Error {}
 
   var value = 0
@@ -33,15 +33,15 @@ struct UnusableSnapshotTests {
     arguments: [(-1, "cannot be encoded"), (-2, "cannot be restored")])
   func ownSnapshot(value: Int, reason: String) async throws {
     try await TestService.withServers(1, options: { $0.settings.snapshots.interval = 1000 }) { service in
-      let node = try await service.start(1, as: Fragile.self)
+      let node = try await service.start(1, as: FailsToSnapshot.self)
       try await waitUntil { try await node.submit(value, timeout: timeout) > 0 && node.status.snapshotFailure != nil }
-      let status = try await service.client(of: Fragile.self).status(of: 1, timeout: timeout)
+      let status = try await service.client(of: FailsToSnapshot.self).status(of: 1, timeout: timeout)
       #expect(status.snapshotFailure?.contains(reason) == true)
       #expect(status.snapshotIndex == 0)
       let position = try await node.submit(value, timeout: timeout)
       try await service.stop(1)
 
-      let restartedNode = try await service.start(1, as: Fragile.self)
+      let restartedNode = try await service.start(1, as: FailsToSnapshot.self)
       #expect(try await restartedNode.submit(7, timeout: timeout) == position + 1)
       try await waitUntil {
         try await restartedNode.submit(7, timeout: timeout) > 0 && restartedNode.status.snapshotIndex > 0
@@ -52,16 +52,17 @@ struct UnusableSnapshotTests {
 
   @Test("a follower that cannot restore its leader's snapshot stops without saving it")
   func receivedSnapshot() async throws {
-    try await TestService.withServers(1, spares: 1, options: { $0.settings.snapshots.interval = 200 }) { service in
+    try await TestService.withServers(1, joiningLater: 1, options: { $0.settings.snapshots.interval = 200 }) {
+      service in
       let leader = try await service.start(1)
       let client = try service.client()
       try await waitUntil { try await client.append("a") > 0 && leader.status.snapshotIndex > 0 }
-      try await service.start(2, as: Fragile.self)
+      try await service.start(2, as: FailsToSnapshot.self)
       try await client.changeMembership(.setLearners([2]), timeout: timeout)
       let failure = await #expect(throws: ClusterFailure.self) { try await service.awaitEnd(of: 2) }
       #expect(failure?.description.contains("cannot be read") == true)
       try await service.stop(1)
-      #expect(try await service.start(2, as: Fragile.self).status.snapshotIndex == 0)
+      #expect(try await service.start(2, as: FailsToSnapshot.self).status.snapshotIndex == 0)
     }
   }
 }

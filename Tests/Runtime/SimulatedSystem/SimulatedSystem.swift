@@ -51,10 +51,10 @@ package final class SimulatedSystem: Sendable {
   package func crash(losing loss: Loss = .everything) {
     kill()
     state.withLock { state in
-      for number in state.nodes.indices {
-        if loss == .bytes { state.nodes[number].durableNames = state.nodes[number].names }
-        state.nodes[number].isDirty = false
-        state.nodes[number].evict()
+      for number in state.inodes.indices {
+        if loss == .bytes { state.inodes[number].durableNames = state.inodes[number].names }
+        state.inodes[number].isDirty = false
+        state.inodes[number].evict()
       }
     }
   }
@@ -70,12 +70,12 @@ package final class SimulatedSystem: Sendable {
     }
     calls.release = { descriptor in self.state.withLock { $0.files[descriptor] = nil } }
     calls.fileKind = { name, folder throws(SystemError) in
-      try self.perform("stat") { system throws(SystemError) in system.nodes[try system.lookUp(name, folder)].kind }
+      try self.perform("stat") { system throws(SystemError) in system.inodes[try system.lookUp(name, folder)].kind }
     }
     calls.list = { folder throws(SystemError) in try self.list(folder) }
     calls.read = { descriptor, count, offset throws(SystemError) in
       try self.perform("read") { system throws(SystemError) in
-        let bytes = system.nodes[try system.node(descriptor)].bytes
+        let bytes = system.inodes[try system.inode(descriptor)].bytes
         return Array(bytes.dropFirst(offset).prefix(min(count, self.maxChunkBytes)))
       }
     }
@@ -85,7 +85,7 @@ package final class SimulatedSystem: Sendable {
       }
     }
     calls.size = { descriptor throws(SystemError) in
-      try self.perform("size") { system throws(SystemError) in system.nodes[try system.node(descriptor)].bytes.count }
+      try self.perform("size") { system throws(SystemError) in system.inodes[try system.inode(descriptor)].bytes.count }
     }
     calls.resize = { descriptor, size throws(SystemError) in
       try self.perform("truncate") { system throws(SystemError) in
@@ -96,15 +96,15 @@ package final class SimulatedSystem: Sendable {
     calls.syncDevice = nil
     calls.dropCache = { descriptor in
       self.state.withLock { system in
-        if let node = system.files[descriptor]?.node { system.nodes[node].evict() }
+        if let inode = system.files[descriptor]?.inode { system.inodes[inode].evict() }
       }
     }
     calls.rename = { name, newName, folder throws(SystemError) in
       try self.perform("rename") { system throws(SystemError) in
-        let node = try system.lookUp(name, folder)
+        let inode = try system.lookUp(name, folder)
         try system.modify(folder) { directory in
           directory.names[name] = nil
-          directory.names[newName] = node
+          directory.names[newName] = inode
         }
       }
     }
@@ -139,19 +139,19 @@ package final class SimulatedSystem: Sendable {
   private func sync(_ descriptor: Int32) throws(SystemError) {
     try state.withLock { state throws(SystemError) in
       state.recordCall("sync")
-      let node = try state.node(descriptor)
+      let inode = try state.inode(descriptor)
       if let error = state.files[descriptor]?.error ?? state.injectedErrorCode.map(SystemError.init) {
         state.files[descriptor]?.error = nil
-        if error.code != EINTR, state.nodes[node].kind == .file { state.nodes[node].isDirty = false }
+        if error.code != EINTR, state.inodes[inode].kind == .file { state.inodes[inode].isDirty = false }
         throw error
       }
-      state.nodes[node].writeBack()
+      state.inodes[inode].writeBack()
     }
   }
 
   private func list(_ folder: Int32) throws(SystemError) -> SystemCalls.Listing {
     var remainingNames = try perform("opendir") { system throws(SystemError) in
-      system.nodes[try system.node(folder)].names.keys.sorted()
+      system.inodes[try system.inode(folder)].names.keys.sorted()
     }
     remainingNames += [".", ".."]
     return SystemCalls.Listing(
@@ -168,7 +168,7 @@ package final class SimulatedSystem: Sendable {
 private struct Inode {
   var kind = FileKind.file
   var bytes: [UInt8] = []
-  /// A folder's entries, each with its node number.
+  /// A folder's entries, each with its inode number.
   var names: [String: Int] = [:]
   var durableBytes: [UInt8] = []
   var durableNames: [String: Int] = [:]
@@ -190,17 +190,17 @@ private struct Inode {
 }
 
 private struct OpenFile {
-  let node: Int
+  let inode: Int
   /// A write-back failure that the next sync reports.
   var error: SystemError?
 }
 
 private struct State {
-  /// The nodes by number. Node 0 is the parent of the server's folder.
-  var nodes = [Inode(kind: .folder)]
+  /// The inodes by number. Inode 0 is the parent of the server's folder.
+  var inodes = [Inode(kind: .folder)]
   var files: [Int32: OpenFile] = [:]
   var lastDescriptor: Int32 = 2
-  /// The descriptor that holds each locked node's lock.
+  /// The descriptor that holds each locked inode's lock.
   var lockHolders: [Int: Int32] = [:]
   var callsMade: [String] = []
   var peakOpen = 0
@@ -217,55 +217,55 @@ extension State {
   fileprivate mutating func recordCall(_ name: String) {
     callsMade.append(name)
     guard fault == .writeBack(before: callsMade.count) else { return }
-    for number in nodes.indices where nodes[number].isDirty && nodes[number].kind == .file {
-      nodes[number].isDirty = false
-      nodes[number].evict()
-      for (descriptor, file) in files where file.node == number { files[descriptor]?.error = SystemError(EIO) }
+    for number in inodes.indices where inodes[number].isDirty && inodes[number].kind == .file {
+      inodes[number].isDirty = false
+      inodes[number].evict()
+      for (descriptor, file) in files where file.inode == number { files[descriptor]?.error = SystemError(EIO) }
     }
   }
 
-  fileprivate func node(_ descriptor: Int32) throws(SystemError) -> Int {
+  fileprivate func inode(_ descriptor: Int32) throws(SystemError) -> Int {
     if descriptor == AT_FDCWD { return 0 }
     guard let file = files[descriptor] else { throw SystemError(EBADF) }
-    return file.node
+    return file.inode
   }
 
   fileprivate func lookUp(_ name: String, _ folder: Int32) throws(SystemError) -> Int {
     if name == ".." { return 0 }
-    guard let node = nodes[try node(folder)].names[name] else { throw SystemError(ENOENT) }
-    return node
+    guard let inode = inodes[try inode(folder)].names[name] else { throw SystemError(ENOENT) }
+    return inode
   }
 
   fileprivate mutating func modify(
     _ descriptor: Int32, _ change: (inout Inode) -> Void
   ) throws(SystemError) {
-    let node = try node(descriptor)
-    change(&nodes[node])
-    nodes[node].isDirty = true
+    let inode = try inode(descriptor)
+    change(&inodes[inode])
+    inodes[inode].isDirty = true
   }
 
   fileprivate mutating func add(_ kind: FileKind, _ name: String, _ folder: Int32) throws(SystemError) -> Int {
-    nodes.append(Inode(kind: kind))
-    let node = nodes.count - 1
-    try modify(folder) { $0.names[name] = node }
-    return node
+    inodes.append(Inode(kind: kind))
+    let inode = inodes.count - 1
+    try modify(folder) { $0.names[name] = inode }
+    return inode
   }
 
   fileprivate mutating func makeFolder(_ path: String) throws(SystemError) {
-    guard nodes[0].names[path] == nil else { throw SystemError(EEXIST) }
+    guard inodes[0].names[path] == nil else { throw SystemError(EEXIST) }
     _ = try add(.folder, path, AT_FDCWD)
   }
 
   fileprivate mutating func open(_ name: String, _ folder: Int32, _ flags: Int32) throws(SystemError) -> Int32 {
-    var node: Int
+    var inode: Int
     do throws(SystemError) {
-      node = try lookUp(name, folder)
+      inode = try lookUp(name, folder)
     } catch {
       guard flags & O_CREAT != 0 else { throw error }
-      node = try add(.file, name, folder)
+      inode = try add(.file, name, folder)
     }
     lastDescriptor += 1
-    files[lastDescriptor] = OpenFile(node: node)
+    files[lastDescriptor] = OpenFile(inode: inode)
     peakOpen = max(peakOpen, files.count)
     return lastDescriptor
   }
@@ -273,17 +273,17 @@ extension State {
   fileprivate mutating func write(
     _ bytes: ArraySlice<UInt8>, _ descriptor: Int32, _ offset: Int
   ) throws(SystemError) -> Int {
-    try modify(descriptor) { node in
-      let end = max(node.bytes.count, offset + bytes.count)
-      node.bytes += Array(repeating: 0, count: end - node.bytes.count)
-      node.bytes.replaceSubrange(offset..<offset + bytes.count, with: bytes)
+    try modify(descriptor) { inode in
+      let end = max(inode.bytes.count, offset + bytes.count)
+      inode.bytes += Array(repeating: 0, count: end - inode.bytes.count)
+      inode.bytes.replaceSubrange(offset..<offset + bytes.count, with: bytes)
     }
     return bytes.count
   }
 
   fileprivate mutating func lock(_ descriptor: Int32) throws(SystemError) {
-    let node = try node(descriptor)
-    guard lockHolders[node] == nil else { throw SystemError(EWOULDBLOCK) }
-    lockHolders[node] = descriptor
+    let inode = try inode(descriptor)
+    guard lockHolders[inode] == nil else { throw SystemError(EWOULDBLOCK) }
+    lockHolders[inode] = descriptor
   }
 }
