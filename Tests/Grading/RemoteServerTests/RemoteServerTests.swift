@@ -43,6 +43,7 @@ struct RemoteServerTests {
     try localCluster.run(for: .seconds(1))
     let (remoteCluster, failure) = simulate(ElectingServer.self, of: [Self.program("submission-1")])
     #expect(failure == nil)
+    // Both runs handle the same number of events, and send the same number of bytes.
     #expect(
       remoteCluster.coverage.events == localCluster.coverage.events
         && remoteCluster.coverage.bytes == localCluster.coverage.bytes)

@@ -3,6 +3,7 @@ import Testing
 
 @testable import book
 
+/// The website shows a source file as passages, each of which is a comment and the code below it.
 @Suite("Annotated files", .deadline)
 struct AnnotatedFileTests {
   private let file = AnnotatedFile(

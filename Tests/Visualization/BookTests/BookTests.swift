@@ -9,6 +9,8 @@ import Testing
 @testable import KnownBugs
 @testable import book
 
+/// The book is the website that `lab book` generates, and its notes are the pages made from the files in `Notes`.
+///
 /// The tests are serialized, because concurrent ones would block their threads until the pages are generated.
 @Suite("The book", .deadline, .serialized)
 struct BookTests {
@@ -122,7 +124,7 @@ struct BookTests {
     #expect(Set(articles).subtracting(order) == ["index.html"])
   }
 
-  @Test("the search index has pages, headings, rules, terms, types and functions, and its links work")
+  @Test("the search index has pages, headings, rules, glossary entries, types and functions, and its links work")
   func searchIndex() throws {
     let json = try html(of: SearchIndex.file).drop { $0 != "[" }.dropLast(" }));\n".count)
     let pages = try JSONDecoder().decode([SearchIndex.Page].self, from: Data(json.utf8))
@@ -160,6 +162,7 @@ struct BookTests {
     #expect(try scenarioPages(of: 3, among: Array(Lesson.all.prefix(3))).contains("run-3-growing-log.html"))
   }
 
+  /// Live servers are the reference servers, compiled to WebAssembly so that they run in the browser.
   @Test("the playground gets the live servers, and so does a scenario that has no recording")
   func liveServers() throws {
     try withCheckout(of: []) { checkout in
@@ -206,6 +209,7 @@ struct BookTests {
   func hunts(lesson: Lesson) throws {
     let bugIndex = try KnownBugIndex(of: lesson, in: .repository)
     let markdown = Markdown(references: References())
+    // A hunt is an exercise in which the reader picks the faulty line of an excerpt.
     let hunts = try HuntPage(lesson: lesson, bugIndex: bugIndex, markdown: markdown, in: .repository).hunts
     #expect(hunts.count >= 8)
     #expect(Set(hunts.map(\.file)).count > 2)
@@ -214,13 +218,13 @@ struct BookTests {
     #expect(try html(of: lesson.huntPage).contains(runPage) && !html(of: runPage).contains(hunts[0].bug.name))
   }
 
-  @Test("a module's page starts with its overview and the files that it names, and the other files are folded")
+  @Test("a module's page starts with its overview and the files that it names, and the other files are collapsed")
   func modulePage() throws {
     let page = try html(of: "code-Linearizability.html")
     let files = page.split(separator: "<details class=\"section\"")
     #expect(files[0].contains("The Linearizability module"))
-    let unfoldedFiles = files.compactMap { $0.prefixMatch(of: /\sopen><summary><h2[^>]*>(\w+)/).map { String($0.1) } }
-    #expect(unfoldedFiles == ["SequentialModel", "LinearizabilityChecker", "Search"])
+    let expandedFiles = files.compactMap { $0.prefixMatch(of: /\sopen><summary><h2[^>]*>(\w+)/).map { String($0.1) } }
+    #expect(expandedFiles == ["SequentialModel", "LinearizabilityChecker", "Search"])
   }
 
   @Test("the front page groups the notes as the documentation's index does")
@@ -238,6 +242,7 @@ struct BookTests {
   @Test("every known bug names an existing rule", arguments: Lesson.all)
   func bugsNameRules(lesson: Lesson) throws {
     let ruleNames = Property.all.map(\.name) + ["Trap"]
+    // An edit with an `equivalence` behaves like correct code, and so violates no rule.
     let bugs = try Zoo(lesson: lesson, checkout: .repository).bugs().filter { $0.equivalence == nil }
     #expect(bugs.filter { !$0.isNamed(by: ruleNames) }.map(\.id) == [])
   }

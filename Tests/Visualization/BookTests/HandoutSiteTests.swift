@@ -14,11 +14,12 @@ struct HandoutSiteTests {
     "it shows the included solution, and no withheld solution, student's code, known bug or later lesson",
     .disabled(if: Checkout.repository.isRejectedByGit, "git cannot read this checkout"))
   func revealsNothing() throws {
-    let handout = try Handout(of: .repository, selection: LabSelection(assigning: [Lesson.all[1]]))
+    // `Handout` holds all files of a student repository, whereas a `handout-*.html` page shows a lab's README.
+    let repository = try Handout(of: .repository, selection: LabSelection(assigning: [Lesson.all[1]]))
     let withheld = Lesson.all[1]
     let solution = try Checkout.repository.sources(in: withheld.sourceFolder)
     let pages = try withCheckout(of: []) { checkout in
-      for file in handout.files { try checkout.write(file.text, to: file.path) }
+      for file in repository.files { try checkout.write(file.text, to: file.path) }
       // The student has solved the lab, and has added code of their own.
       for (path, text) in solution {
         let labPath = path.replacing(withheld.sourceFolder, with: withheld.labFolder)
@@ -32,10 +33,10 @@ struct HandoutSiteTests {
     // The site is slow to generate, so all checks share it.
     expectOnlyReleasedPages(in: pages)
     expectLabStartsAtLesson2(in: pages)
-    expectScenarioCodeOnlyForLesson1(in: pages, of: handout)
-    expectChallengesOnlyForLesson1(in: pages, of: handout)
+    expectScenarioCodeOnlyForLesson1(in: pages, of: repository)
+    expectChallengesOnlyForLesson1(in: pages, of: repository)
     for privateType in ["StudentsOwn", "HiddenExam"] { #expect(pages.names(containing: privateType).isEmpty) }
-    expectNoLeaks(of: solution.map(\.text), in: pages, of: handout)
+    expectNoLeaks(of: solution.map(\.text), in: pages, of: repository)
   }
 
   private func expectOnlyReleasedPages(in pages: [SitePage]) {
@@ -60,24 +61,24 @@ struct HandoutSiteTests {
     #expect(setupPages.allSatisfy { $0.html.containsBytes("lab start 2") })
   }
 
-  private func expectScenarioCodeOnlyForLesson1(in pages: [SitePage], of handout: Handout) {
-    #expect(!handout.files.contains { $0.path.hasPrefix("\(ScenarioFile.recordingFolder)/3-") })
-    let codeFiles = handout.files.map(\.path).filter { $0.hasPrefix(ScenarioFile.codeFolder) }
+  private func expectScenarioCodeOnlyForLesson1(in pages: [SitePage], of repository: Handout) {
+    #expect(!repository.files.contains { $0.path.hasPrefix("\(ScenarioFile.recordingFolder)/3-") })
+    let codeFiles = repository.files.map(\.path).filter { $0.hasPrefix(ScenarioFile.codeFolder) }
     #expect(codeFiles == ["1-even-partition", "1-split-vote"].map { "\(ScenarioFile.codeFolder)/\($0).json" })
     #expect(pages.names(containing: #"{\"is\":\"source\""#) == ["run-1-split-vote.html", "run-1-even-partition.html"])
   }
 
-  private func expectChallengesOnlyForLesson1(in pages: [SitePage], of handout: Handout) {
-    let challenges = handout.files.compactMap { $0.path.firstMatch(of: /hallenges\/((?:Lesson)?\d.*)/)?.1 }
+  private func expectChallengesOnlyForLesson1(in pages: [SitePage], of repository: Handout) {
+    let challenges = repository.files.compactMap { $0.path.firstMatch(of: /hallenges\/((?:Lesson)?\d.*)/)?.1 }
     #expect(challenges == ["1-forgotten-vote.md", "1-old-vote.md", "Lesson1.swift"])
     #expect(pages.names(containing: "The forgotten vote").contains("challenges.html"))
     #expect(pages.map(\.name).contains("note-extra-credit.html"), "a note without a lesson's number is not a challenge")
     #expect(pages.names(containing: "The longest log wins").isEmpty)
   }
 
-  private func expectNoLeaks(of solutions: [String], in pages: [SitePage], of handout: Handout) {
+  private func expectNoLeaks(of solutions: [String], in pages: [SitePage], of repository: Handout) {
     // Supporting code is large, and `HandoutTests` checks the files that its pages show.
-    let check = LeakCheck(of: solutions, given: handout.labs)
+    let check = LeakCheck(of: solutions, given: repository.labs)
     let texts = pages.filter { $0.name.hasPrefix("lesson-") }
       .map { Handout.File(path: $0.name, text: $0.html[...].plainText) }
     let leaks: [String] = texts.flatMap(check.leaks).map(\.message)

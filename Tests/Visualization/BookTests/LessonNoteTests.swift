@@ -6,7 +6,7 @@ import Testing
 
 @testable import book
 
-/// A fold is a `<details>` element, which hides its content until the reader opens it.
+/// A lesson's note is its explanation in `Notes`. A fold is a `<details>` element, which the reader has to open.
 @Suite("A lesson's note", .deadline)
 struct LessonNoteTests {
   private func note(of lesson: Lesson) throws -> Note {
@@ -36,16 +36,16 @@ struct LessonNoteTests {
   }
 
   @Test(
-    "a term is defined outside the folds, where it is first used",
+    "a technical word is defined outside the folds, where it is first used",
     arguments: [
       (1, "candidate"), (1, "heartbeats"), (2, "window"), (2, "no-op"), (3, "frame"), (4, "base"), (4, "offset"),
       (5, "configuration"), (6, "log time"), (7, "TimeoutNow"), (7, "contested"), (8, "read index"), (9, "epoch"),
       (10, "mover"), (10, "slot"), (10, "freeze"), (10, "duplicate table"),
     ])
-  func definitions(number: Int, term: String) throws {
-    // A paragraph's bold opening may announce the term that the paragraph defines.
+  func definitions(number: Int, word: String) throws {
+    // A paragraph's bold opening may announce the word that the paragraph defines.
     let text = try html(ofLesson: number).visible.replacing(/<strong>[^<]*/, with: "")
-    let firstUse = try #require(text.firstRange(of: term))
+    let firstUse = try #require(text.firstRange(of: word))
     #expect(text[..<firstUse.lowerBound].suffix(4) == "<em>")
   }
 

@@ -5,6 +5,7 @@ import Testing
 
 @testable import book
 
+/// The page is built from the lesson's note, its explanation in `Notes`.
 @Suite("A lesson's page", .deadline)
 struct LessonPageTests {
   private static let github = ["GITHUB_SERVER_URL": "https://github.com", "GITHUB_REPOSITORY": "a-school/raft.labs"]
@@ -13,12 +14,12 @@ struct LessonPageTests {
   private func html(
     of lesson: Lesson, note: String? = nil, handout: String = "", in repository: Repository? = nil
   ) throws -> String {
-    let source = try SourcePage(name: lesson.page, title: "", folder: "Missing", lesson: lesson, in: .own)
+    let source = try SourcePage(name: lesson.page, title: "", folder: "Missing", lesson: lesson, in: .repository)
     let code = SourcePageMarkup(source: source, markdown: Markdown(references: References()), level: 3)
     let page = LessonPage(
       lesson: lesson, lessons: Lesson.all, note: note.map { Note(path: lesson.note, text: $0) },
       handout: Note(path: lesson.handout, text: handout), code: code, scenarios: [], isLive: false, challenges: "",
-      checkout: .own,
+      checkout: .repository,
       repository: repository)
     return page.article.content.text
   }
@@ -54,9 +55,9 @@ struct LessonPageTests {
     #expect(sections(of: page) == explanation + ["Scenarios", "Start the lab"] + ending)
   }
 
-  @Test("the handout's problem and idea replace a withheld note", arguments: Lesson.all)
+  @Test("the handout's problem and idea replace a note that a student repository omits", arguments: Lesson.all)
   func withheldNote(lesson: Lesson) throws {
-    let page = try html(of: lesson, handout: Checkout.own.text(of: lesson.handout))
+    let page = try html(of: lesson, handout: Checkout.repository.text(of: lesson.handout))
     #expect(sections(of: page).prefix(4) == ["The problem", "The idea", "Scenarios", "Start the lab"])
   }
 

@@ -4,7 +4,7 @@ import Testing
 
 @testable import book
 
-@Suite("Relative links in the book", .deadline)
+@Suite("Relative links on the website", .deadline)
 struct LinkTests {
   private static let documents: [String: References.Document] = [
     "Notes/reference/host.md": References.Document(page: "note-host.html", anchors: ["a-hosts-job": "a-host-s-job"]),
@@ -41,7 +41,7 @@ struct LinkTests {
   @Test("a file without a page is linked in the repository or named, and a missing one is reported")
   func unpublishedFiles() {
     var references = references
-    references.checkout = .own
+    references.checkout = .repository
     func html(_ text: String) -> String { Markdown(references: references).at("Notes/a.md").inlineMarkup(text).text }
     #expect(html("[it](../Package.swift)") == "it (<code>Package.swift</code> in the repository)")
     references.repository = Repository(in: ["GITHUB_SERVER_URL": "https://a.b", "GITHUB_REPOSITORY": "c/d"])
@@ -65,7 +65,7 @@ struct LinkTests {
   }
 
   @Test("in a comparison table, only the names in this course's column are linked")
-  func foreignNames() {
+  func otherSystemsNames() {
     let table = "| etcd | RaftLabs |\n| --- | --- |\n| `host.md` | `host.md` |"
     let html = Markdown(references: references).markup(of: table).text
     #expect(html.contains("<td><code>host.md</code></td>\n<td><code><a href=\"note-host.html\">"))
@@ -77,7 +77,7 @@ struct LinkTests {
     #expect(references.address(quoting: "Labs/2-LogReplication/README.md", in: nil) == "handout-2.html")
   }
 
-  @Test("GitHub's heading anchors are mapped to the book's, ignoring code blocks")
+  @Test("GitHub's heading anchors are mapped to the website's, ignoring code blocks")
   func headings() {
     let note = Note(path: "Notes/guides/a.md", text: "# Title\n\n## A server's folder\n\n```\n# comment\n```\n")
     let expected = ["title": "title", "a-servers-folder": "a-server-s-folder"]

@@ -47,7 +47,7 @@ struct SearchIndexTests {
     #expect(Article(name: "a.html", title: "A", content: content).content.text.contains("<li id=\"votes-p2\">"))
   }
 
-  @Test("a transcript's narration is indexed, but not its settings, its output, a solution or a bug hunt")
+  @Test("a scenario's narration is indexed, but not its settings, its output, a solution or a find-the-bug exercise")
   func omissions() {
     let content: Markup = """
       <details><p>Lesson 2, 5 servers, seed 1.</p><p>S1 crashes.</p><pre class="verbatim">crash S1</pre></details>

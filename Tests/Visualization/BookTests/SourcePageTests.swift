@@ -76,12 +76,14 @@ struct SourcePageTests {
 
   @Test("an explanation precedes its declaration, and stays in its subsection if there is none")
   func commentary() throws {
+    // In a lesson's Markdown, a `code:` comment names the declaration that the text after it explains.
     let text = "Top.\n<!-- code: Vote.count -->\nWhy.\n<!-- code: Vote.gone -->\nLost."
     let parts = [Note.Part(title: "`Vote`", text: text)]
     let commentary = Commentary(parts, about: source.files)
     let page = SourcePageMarkup(source: source, markdown: markdown, level: 3, commentary: commentary)
     #expect(page.lessonFiles.joined().text.contains(/(?s)Top. Lost.*How many.*Why.*Counts/))
     #expect(commentary.unknownNames == ["Vote.gone"])
+    // Without its source files, as in a student repository, the text stays in the subsection.
     let withheld = Commentary(parts, about: [])
     #expect(withheld.otherParts.map(\.text) == ["Top.\nWhy.\nLost.\n"] && withheld.unknownNames.isEmpty)
   }

@@ -7,23 +7,25 @@ import Testing
 
 @Suite("What a page gives away", .deadline)
 struct SpoilerTests {
-  @Test("each hole has a fold with exactly its solution")
-  func foldedSolutions() throws {
+  @Test("each hole has a collapsed section with exactly its solution")
+  func collapsedSolutions() throws {
     let lesson = Lesson.all[0]
-    let source = try SourcePage(name: lesson.page, title: "", folder: lesson.sourceFolder, lesson: lesson, in: .own)
+    let source = try SourcePage(
+      name: lesson.page, title: "", folder: lesson.sourceFolder, lesson: lesson, in: .repository)
     let code = SourcePageMarkup(source: source, markdown: Markdown(references: References()), level: 3)
     let pieces = code.lessonFiles.joined().text.split(separator: "<details class=\"solution\"").dropFirst()
+    // A passage is a comment and the code below it.
     let solutions = source.files.flatMap(\.passages).flatMap { passage in
       passage.holes.map { "Solution to hole \($0.number)\n" + passage.code[$0.lines].joined(separator: "\n") }
     }
-    let folds = pieces.map { $0.split(separator: "</details>")[0].drop { $0 != "<" }.plainText }
-    // The comments are reflowed.
+    let collapsedTexts = pieces.map { $0.split(separator: "</details>")[0].drop { $0 != "<" }.plainText }
+    // The page rewraps comments, so only the words are compared.
     func words(_ text: String) -> [Substring] { text.split { $0.isWhitespace || $0 == "`" }.filter { $0 != "//" } }
-    #expect(!folds.isEmpty)
-    #expect(folds.map(words) == solutions.map(words))
+    #expect(!collapsedTexts.isEmpty)
+    #expect(collapsedTexts.map(words) == solutions.map(words))
   }
 
-  @Test("a hunt's excerpt has whole declarations, and is the same wherever in it the bug is")
+  @Test("a find-the-bug exercise's excerpt has whole declarations, and is the same wherever in it the bug is")
   func excerpt() {
     // Nine functions of ten lines each, not counting the hole markers.
     let body = ["  // hole 1.1"] + Array(repeating: "  run()", count: 7) + ["  // end of hole 1.1"]

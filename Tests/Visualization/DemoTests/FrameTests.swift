@@ -9,6 +9,7 @@ import Vocabulary
 @testable import TerminalPlayer
 @testable import demo
 
+/// A `Frame` is one screenful of the demo, and a `Pace` is the playback speed and whether it is paused.
 @Suite("The demo's display", .deadline)
 struct FrameTests {
   @Test(
@@ -114,12 +115,12 @@ struct FrameTests {
   }
 
   @Test(
-    "a log strip shows terms, the commit index and compacted entries",
+    "a server's drawn log shows terms, the commit index and compacted entries",
     arguments: [
       ([1, 1, 2, 2], 0, 3, "1 1 2│2     "), ([1, 1, 2, 2], 2, 4, "# # 2 2│    "), ([], 0, 0, "            "),
       ([1, 1, 2, 2, 3, 3, 3, 12], 0, 8, "2 2 3 3 3 2│"), ([1, 1], 0, 2, "1 1│        "),
     ])
-  func strips(terms: [UInt64], base: Int, commit: Int, text: String) {
+  func drawsLog(terms: [UInt64], base: Int, commit: Int, text: String) {
     let strip = LogStrip(cells: 6, end: terms.count)
     let log = terms.map { Entry(term: Term($0), .noop) }
     #expect(strip.line(of: log, base: Index(UInt64(base)), commitIndex: Index(UInt64(commit))).text == text)

@@ -4,7 +4,7 @@ import Testing
 @testable import TerminalPlayer
 @testable import demo
 
-@Suite("Keys", .deadline)
+@Suite("Keyboard input", .deadline)
 struct KeyTests {
   /// The bytes of each read, and the expected keys. 0x1B starts an escape sequence; 3 and 4 are Ctrl-C and Ctrl-D.
   private static let inputs: [([[UInt8]], [Key])] = [

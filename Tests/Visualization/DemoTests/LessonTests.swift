@@ -11,6 +11,8 @@ import Vocabulary
 @testable import TerminalPlayer
 @testable import demo
 
+/// A lesson's tour is the series of scenes that demonstrates its features. The demo prints a note for each notable
+/// event.
 @Suite("The demo of a lesson", .deadline)
 struct LessonTests {
   private static let lessons = Lesson.all(with: .demo).map(\.number)
@@ -77,7 +79,7 @@ struct LessonTests {
     #expect(minorityCalls.allSatisfy { $0.end.map { $0 > healTime } ?? true })
   }
 
-  @Test("a key interrupts the script, which resumes at the next scene")
+  @Test("a key press interrupts the script, which resumes at the next scene")
   func userInterruptsScript() throws {
     var demo = try Demo(.crash, servers: 5, seed: 3)
     try demo.skip()
@@ -137,7 +139,8 @@ struct LessonTests {
   }
 
   @Test(
-    "random keys violate no rule, and the cluster recovers", arguments: lessons, 1...TestSize.choose(quick: 1, full: 4))
+    "random key presses violate no rule, and the cluster recovers", arguments: lessons,
+    1...TestSize.choose(quick: 1, full: 4))
   func randomKeys(lesson: Int, seed: Int) throws {
     var demo = try Demo([.interactive], of: lesson, servers: 5, seed: UInt64(seed))
     var random = Random(seed: UInt64(seed))
@@ -149,6 +152,7 @@ struct LessonTests {
     }
     try demo.performUserAction { try $0.heal() }
     try demo.play(for: .seconds(3))
+    // All members are in the same term, and have the same leader.
     #expect(demo.demoCluster.cluster.agree(demo.demoCluster.members))
     #expect(Verdict(on: demo.demoCluster.cluster).passed)
   }

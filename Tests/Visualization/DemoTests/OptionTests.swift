@@ -18,6 +18,7 @@ struct OptionTests {
     #expect(options.scenario == .all && options.servers == 5 && options.speed == nil && !options.isPlain)
   }
 
+  /// `--story` selects a scenario; in `storm`, a leader crashes on an unreliable network.
   @Test("every option is parsed")
   func parsesOptions() throws {
     let options = try parse("--seed 18446744073709551615 --servers 7 --plain --story storm --speed 1/4")

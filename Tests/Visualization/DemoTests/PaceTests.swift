@@ -4,6 +4,7 @@ import Testing
 @testable import TerminalPlayer
 @testable import demo
 
+/// A `Pace` converts readings of the real clock into simulated time.
 @Suite("Playback speed", .deadline)
 struct PaceTests {
   @Test("simulated time advances by real time multiplied by the speed")

@@ -32,10 +32,12 @@ struct PlayTests {
     #expect(try firstOutput != plainOutput(of: options).text)
   }
 
+  /// `.change` is a membership change, and in `.storm` a leader crashes on an unreliable network.
   @Test("each scenario injects its faults and passes", arguments: zip(DemoScript.allCases, [5, 3, 4, 6, 7]))
   func scenarios(scenario: DemoScript, servers: Int) throws {
     var demo = try Demo(scenario, servers: servers, seed: 11)
     try demo.skip(until: \.isFinished)
+    // `coverage` counts the events of each kind.
     let coverage = demo.demoCluster.cluster.coverage
     let isFullDemo = scenario == .all
     #expect(Verdict(on: demo.demoCluster.cluster).passed)
@@ -46,7 +48,7 @@ struct PlayTests {
     #expect(coverage[.installedSnapshot] > 0 || scenario != .change)
     #expect((coverage[.duplicateMessage] > 0) == (isFullDemo || scenario == .storm))
     #expect(coverage[.electedLeader] > 1)
-    // The first 13 columns show the time.
+    // Each note is a line of the demo's output, whose first 13 columns show the time.
     let overlongNotes = demo.demoCluster.notes.filter { $0.text.count > Size.standard.columns - 13 }
     #expect(overlongNotes.map(\.text) == [])
   }
@@ -93,6 +95,7 @@ struct PlayTests {
   func reportsViolation() throws {
     let output = CapturedOutput()
     var options = try Options(parsing: ["--seed", "7", "--story", "crash"])
+    // The flag that selects the student's servers.
     options.source = " --mine"
     try DemoRunner(options, on: output.terminal).report(Violation(.oneVote, "S1 votes twice."))
     #expect(output.standardOutput.contains("One vote per term (§5.2, Figure 2) is violated."))

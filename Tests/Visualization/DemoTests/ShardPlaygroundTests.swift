@@ -14,9 +14,9 @@ struct ShardPlaygroundTests {
   }
 
   @Test(
-    "free play moves shard 1 to group 2 whenever there are two data groups",
+    "the playground's initial commands move shard 1 to group 2 whenever there are two data groups",
     arguments: [[1, 1, 1], [1, 1, 1, 1], [1, 3, 1], [1, 3, 3], [1, 3, 3, 2]])
-  func freePlay(groupSizes: [Int]) throws {
+  func initialCommands(groupSizes: [Int]) throws {
     var playground = makePlayground(servers: groupSizes.reduce(0, +))
     #expect(playground.cluster.groups.map(\.servers.count) == groupSizes)
     for command in try #require(playground.cluster.wording.presentation).setup + ["run 500"] {
@@ -32,6 +32,7 @@ struct ShardPlaygroundTests {
   func tooFewServers(count: Int) {
     var playground = makePlayground(servers: count)
     #expect(playground.execute("bootstrap S1") == 1 && playground.violation == nil)
+    // The invitation is the sentence that tells the user what to try.
     #expect(playground.cluster.wording.presentation?.text(for: .invitation)?.hasSuffix("at least 3 servers.") == true)
   }
 

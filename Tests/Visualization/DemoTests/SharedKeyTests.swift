@@ -11,9 +11,9 @@ import Vocabulary
 @testable import LabSuite
 @testable import demo
 
-@Suite("Keys in the demo and in a replay", .deadline)
+@Suite("Keyboard controls in the demo and in a replay", .deadline)
 struct SharedKeyTests {
-  /// What keys did to a cluster of five. The two runs may elect different leaders, so it names no server.
+  /// What key presses did to a cluster of five. The two runs may elect different leaders, so it names no server.
   struct Outcome: Equatable {
     var running = 5
     /// How many servers the leader can reach, including itself.

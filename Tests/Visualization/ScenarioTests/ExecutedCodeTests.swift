@@ -5,7 +5,7 @@ import Foundation
 import TestTraits
 import Testing
 
-/// A scenario's code file records which code each of its events executed. Its *marks* are the ranges that were skipped.
+/// A scenario's code file records which code each of its events executed, and which ranges were skipped.
 @Suite("The code that a run executed", .deadline)
 struct ExecutedCodeTests {
   private static let recording = """
@@ -43,8 +43,8 @@ struct ExecutedCodeTests {
     }
   }
 
-  @Test("each committed code file belongs to its scenario's recording and to the solutions")
-  func committedFiles() throws {
+  @Test("each checked-in code file belongs to its scenario's recording and to the solutions")
+  func checkedInFiles() throws {
     let sources = TokenizedFiles(in: .repository)
     let upToDateScenarios = try ScenarioFile.all(of: .repository).filter { $0.code(in: .repository, sources) != nil }
     let outdated = Set(Checkout.repository.files(below: ScenarioFile.codeFolder))
@@ -69,7 +69,7 @@ struct ExecutedCodeTests {
     #expect(requests.suffix(3).map { $0.count { $0 == "{ return refusal }" } } == [2, 2, 3])
   }
 
-  @Test("a nested function has its own marks: an entry from an earlier term fails the commit rule's guard")
+  @Test("a nested function has its own skipped ranges: an entry from an earlier term fails the commit rule's guard")
   func commitRule() throws {
     let events = try executedCode("2-figure-8").events
     let skipped = try #require(events.last { $0.command == "deliver S2 S1" }?.skipped["Replication.commitIndex"])
@@ -93,7 +93,7 @@ struct ExecutedCodeTests {
     #expect(response.skipped.keys.allSatisfy { $0.contains("Client.") || $0.hasPrefix("RouteTable.") })
   }
 
-  @Test("format 1 is read, and its marks survive any change of comments and layout", arguments: [false, true])
+  @Test("format 1 is read, and its ranges survive any change of comments and layout", arguments: [false, true])
   func layout(isEdited: Bool) throws {
     let comment = "// größe 🎉 </script>"
     let edited = "// A header.\r\n\r\n" + Self.voter.replacing("    guard", with: "\t\(comment)\n\tguard")
@@ -107,7 +107,7 @@ struct ExecutedCodeTests {
     #expect(try !listing.annotatedRecording().contains("<"))
   }
 
-  @Test("marks are not shown for other code, or for another recording")
+  @Test("executed code is not shown for other code, or for another recording")
   func outdated() throws {
     #expect(try fixture(source: Self.voter.replacing("isFree", with: "isBusy")) == nil)
     #expect(try fixture(recording: Self.recording.replacing("S1", with: "S2")) == nil)

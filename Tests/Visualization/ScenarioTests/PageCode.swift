@@ -11,6 +11,7 @@ struct PageCode {
     let summary: String
     let text: String
     let comments: [Range<Int>]
+    /// The `else` blocks of its guards.
     let guardBlocks: [Range<Int>]
 
     func texts(of ranges: [Range<Int>]) -> [String] {
@@ -18,6 +19,7 @@ struct PageCode {
     }
   }
 
+  /// An execution path: the ranges of a function that its calls skipped during one event.
   private struct Path: Decodable {
     let function: Int
     let skipped: [Range<Int>]

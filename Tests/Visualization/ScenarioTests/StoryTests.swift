@@ -20,7 +20,7 @@ import Testing
 struct StoryTests {
   static let isUpdating = ProcessInfo.processInfo.environment["RAFTLABS_TELL"] == "1"
   static let paths = Checkout.repository.files(below: ScenarioFile.folder).filter { $0.hasSuffix(".md") }
-  /// The scenario that runs on servers with a deliberate bug.
+  /// The scenario whose servers, `ReplicaCounting`, commit any entry that a majority stores, whatever its term.
   private static let figure8WithoutRule = "\(ScenarioFile.folder)/2-figure-8-without-the-rule.md"
   /// The scenario that leaves the failure model, and so makes the reference solution violate a rule.
   private static let lyingServer = "\(ScenarioFile.folder)/2-lying-server.md"
@@ -61,7 +61,7 @@ struct StoryTests {
     }
   }
 
-  @Test("Figure 8 loses a committed entry without the rule, and the same schedule is safe with it")
+  @Test("Figure 8 loses a committed entry without the commit rule (§5.4.2), and the same schedule is safe with it")
   func figure8() throws {
     let outputBlocks = try Self.run(Self.figure8WithoutRule).blocks
     #expect(outputBlocks[outputBlocks.count - 3].contains("  S1 leader     term 4   1 2 2|4"))

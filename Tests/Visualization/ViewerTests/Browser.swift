@@ -6,7 +6,7 @@ import Testing
 
 /// A headless browser that runs test scripts in a page.
 ///
-/// A test's *steps* are JavaScript. They can use the helpers in `harness`, such as `expect(actual, expected, label)`,
+/// A test's *steps* are JavaScript. They can use `stepRunner`'s helpers, such as `expect(actual, expected, label)`,
 /// `click`, `count` and `text`, which take a CSS selector, and `ready`, which waits for a condition.
 struct Browser {
   private let program: URL
@@ -36,7 +36,7 @@ struct Browser {
     let testPage = folder.appending(path: "test.html")
     let text = try String(contentsOf: page, encoding: .utf8)
       .replacing("<body>", with: "<body><script>\(Self.animationFrames)</script>", maxReplacements: 1)
-    try (text + "<script>\(Self.harness.replacing("STEPS", with: steps))</script>")
+    try (text + "<script>\(Self.stepRunner.replacing("STEPS", with: steps))</script>")
       .write(to: testPage, atomically: true, encoding: .utf8)
     let output = folder.appending(path: "page.txt")
     let options = [
@@ -76,7 +76,7 @@ struct Browser {
     """
 
   /// Runs the steps, and writes their outcome into the page's title. An error anywhere in the page fails them.
-  private static let harness = """
+  private static let stepRunner = """
     const expect = (actual, expected, label) => {
       if (actual !== expected) throw new Error(`${label}: expected ${expected}, found ${actual}`);
     };

@@ -3,6 +3,8 @@ import CourseTestSupport
 import TestTraits
 import Testing
 
+/// In a challenge, the reader makes faulty servers violate a safety rule. A move is a playground command, and a near
+/// miss is a run that only seems to violate the rule.
 @Suite(
   "The website's challenges", .deadline, .serialized,
   .browser,
@@ -38,6 +40,7 @@ struct ChallengePageTests {
       const challenge = challenges.find(({ name }) => name === "\(name)");
       let solution;
       await inRealTime(async () => solution = await Attempt.start((await Servers.load(module)).module, challenge));
+      // `make` performs a move, and returns whether the challenge allowed it.
       for (const command of challenge.solution) expect(solution.make(command), true, command);
       const link = solution.commands.join(".").replaceAll(" ", "-");
       \(steps)

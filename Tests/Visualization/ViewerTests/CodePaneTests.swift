@@ -4,6 +4,8 @@ import CourseTestSupport
 import TestTraits
 import Testing
 
+/// The code pane shows the code that each event of a run executed. In the viewer, a story is a scenario, and the stage
+/// is the picture of the cluster.
 @Suite("The code pane", .deadline, .browser)
 struct CodePaneTests {
   /// `visibleTexts` joins the texts of the matching elements, and `firstFunction` selects the function at the top.

@@ -35,7 +35,7 @@ struct FoldPageTests {
     expect(state(), "111", "after unfolding all");
     """
 
-  @Test("a link to a line that has moved opens the nearest passage")
+  @Test("a link to a line that has moved opens the nearest section of code")
   func movedLine() throws {
     let folds = [10, 20].map { Fold.section("A file", "<p id=\"log.swift-\($0)\">Code</p>", isOpen: false) }
     let steps = """

@@ -3,7 +3,7 @@ import CourseTestSupport
 import TestTraits
 import Testing
 
-/// The page of a bug hunt, with a bug in line 4 of 6.
+/// In a bug hunt, the reader picks the faulty line of an excerpt. Here, that is line 4 of 6.
 @Suite("The bug hunt page", .deadline, .browser)
 struct HuntPageTests {
   private static let page = """

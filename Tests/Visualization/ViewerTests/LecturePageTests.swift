@@ -3,10 +3,11 @@ import CourseTestSupport
 import TestTraits
 import Testing
 
-/// What a lecturer needs from a scenario. ScenarioSteps.swift defines `openStep` and `shown`.
+/// What a lecturer needs from a scenario, which the viewer calls a story. `openStep` opens a step of a scenario, and
+/// `shown` returns the visible texts that match a selector.
 @Suite("Scenarios on a projector", .deadline, .browser)
 struct LecturePageTests {
-  /// The browser's bars take about 140 px of the height, which leaves the page less than it has below a site's bar.
+  /// The browser's toolbars take about 140 px of the window's height, which is more than the site's navigation bar.
   @Test("every step fits in the window, and its text grows with it", arguments: [("1024,870", 0), ("1920,1100", 18)])
   func sizes(window: String, minFontSize: Int) throws {
     try runScenarioSteps(
@@ -43,6 +44,7 @@ struct LecturePageTests {
       await openStep("6-lost-response", 7);
       expect(shown(".highlighted"), '1 #3 append a "y" | 2 #3 append a "y" | xy', "the highlights");
       expect(shown(".controls button"), "Play | Expert", "the controls");
+      // The Expert button reveals the advanced controls.
       click("[name=expert]");
       expect(shown(".controls button").includes("Sequence"), true, "an expert's controls");
       """)

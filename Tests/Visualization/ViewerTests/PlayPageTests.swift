@@ -95,6 +95,7 @@ struct PlayPageTests {
     try runSteps(steps, link: "")
   }
 
+  /// A branch is an alternative continuation of the run from an earlier event.
   @Test("a user crashes a leader, goes back and starts another branch")
   func branches() throws {
     let steps = """
@@ -175,6 +176,7 @@ struct PlayPageTests {
     try runSteps(steps)
   }
 
+  /// A checkpoint is a saved state of the simulation. A `Play` is a run that the user controls.
   @Test("going back from a checkpoint gives the same run as replaying from the start")
   func checkpoints() throws {
     let steps = """

@@ -8,6 +8,7 @@ import Testing
 @Suite("The data in recordings", .deadline, .browser)
 struct RecordedDataTests {
   /// `viewModel` returns what the viewer derives from a recording, after `edit` has changed each of its lines.
+  /// `lookOf` returns how a message is drawn, and `stories` are the scenarios.
   private static let helpers = #"""
     const viewModel = (recording, edit) => {
       const lines = recording.split("> rewind")[0].split("\n").filter(line => line.startsWith("{")).map(JSON.parse);
@@ -43,8 +44,8 @@ struct RecordedDataTests {
         """)
   }
 
-  @Test("the adapter derives from Raft's descriptions what a new recording states")
-  func adapter() throws {
+  @Test("the viewer derives the same data from an old recording's descriptions as a new recording states")
+  func parsesDescriptions() throws {
     try runScenarioSteps(
       Self.helpers + """
         const names = ["structured", "kind", "fields", "label", "refusal", "contents", "voters", "learners"];

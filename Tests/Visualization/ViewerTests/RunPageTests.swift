@@ -43,6 +43,7 @@ struct RunPageTests {
     #expect(outcome == "passed")
   }
 
+  /// A `Presentation` holds the labels with which a lesson customizes the viewer.
   @Test("each Raft group has its own links and logs, and a lesson's texts stay text")
   func presentation() throws {
     let lines = Mutex<[UInt8]>([])
@@ -63,6 +64,7 @@ struct RunPageTests {
       await finished();
       expect(texts(".raft-group-name") + " " + texts(".logs caption"), "<i>East,West <i>East ,West ", "the groups");
       expect(`${count(".cluster .link")} ${count(".server.leader")}`, "4 2", "links and leaders");
+      // `logs` lists each entry's term, with a plus if it is committed, and a star if its server knows that.
       expect(logs(), "1* / 1* / 1* / 2* 2* / 2* 2*", "the logs");
       expect(text(".logs:last-of-type .entry:nth-of-type(2) small"), "sale", "an entry's label");
       expect(text(".log-table .details:last-child"), "S5 stock 2 <sold>", "a server's details");
@@ -85,10 +87,11 @@ struct RunPageTests {
     let steps = """
       const recorded = new Run(text("#run"));
       const actions = serverActions("S1", recorded.latest, recorded).filter(({ label }) => !/^Fire/.test(label));
-      // Parentheses mark what is disabled or hidden.
+      // Parentheses mark what is disabled, or shown only in the expert view.
       const labels = actions.map(({ label, isPossible, isExpert }) => isPossible && !isExpert ? label : `(${label})`);
       expect(labels.slice(5).join().replaceAll("Cut link to ", ""), "\(labels)", "the menu");
       expect(actions.some(action => action.command.includes("{")), false, "a placeholder");
+      // `Words` describes commands and events in English.
       expect(Words.command("\(command)", recorded.presentation).endsWith("\(sentence)"), true, "the description");
       """
     try runSteps(steps, String(decoding: lines.withLock { $0 }, as: UTF8.self))
@@ -158,6 +161,7 @@ struct RunPageTests {
       search.value = "vote granted";
       search.dispatchEvent(new KeyboardEvent("keydown", { key: "Enter", bubbles: true }));
       expect(text(".panel h2").includes("vote granted"), true, "the event that was searched for");
+      // The w key ("why") goes to the cause of the selected event.
       press("w");
       expect(text(".panel h2").includes("RequestVote"), true, "what caused the vote");
       press("w");
@@ -177,6 +181,7 @@ struct RunPageTests {
       const initialPosition = position();
       click("[name=sequence]");
       click("[name=quiz]");
+      // `.story` is the panel that holds the quiz.
       expect(/for its vote in term 1. What does S. reply/.test(text(".story p")), true, "the first question");
       expect(text(".diagram").includes("vote granted"), false, "the answer in the diagram");
       document.querySelector("[data-answer='vote granted']").focus();
@@ -214,6 +219,7 @@ struct RunPageTests {
     let lines = Mutex<[UInt8]>([])
     let trace = Trace(Recording(servers: 1) { line in lines.withLock { $0 += line } }, servers: 1)
     var playground = try LessonServers(lesson: 3).playground(trace: trace)
+    // `tear` makes S1 crash before its next sync.
     for command in ["start all", "tear S1", "propose S1 x"] { playground.execute(command) }
     let steps = """
       const recorded = new Run(text("#run"));
@@ -276,6 +282,7 @@ struct RunPageTests {
       click("[name=sequence]");
       expect(text(".panel h2").includes("Election Safety (§5.2) is violated"), true, "the event");
       press("w");
+      // `.departure` is the event that the diagram highlights as wrong.
       expect(document.querySelector(".departure").dataset.event, document.querySelector("[name=time]").value,
         "the event that broke the rule");
       """
@@ -291,6 +298,7 @@ struct RunPageTests {
       ["title": "The solution", "lines": lines],
     ]
     let steps = """
+      // `.remarkable` is an effect that only one of the runs has.
       const marked = [...document.querySelectorAll(".remarkable")].map(item => item.textContent.split(": ")[1]);
       expect(marked.join(" | "), "vote refused, term 1 | vote granted, term 1", "effects of one run only");
       expect(text("header p").includes("handles the same event differently"), true, "the heading");
@@ -322,7 +330,7 @@ struct RunPageTests {
     try runSteps(steps, recording)
   }
 
-  @Test("with many clients, only the latest get a line, and labels stay visible")
+  @Test("with many clients, only the latest get a line in the diagram, and labels stay visible")
   func manyClients() throws {
     let calls = (1...30).map { #"{"is":"call","by":"C\#($0)","at":\#($0),"text":"C\#($0) calls: read → ?"}"# }
     let recording = ([#"{"is":"run","format":1,"servers":0,"order":true}"#] + calls).joined(separator: "\n")
@@ -351,7 +359,7 @@ struct RunPageTests {
 
   @Test("an infinite loop in a WebAssembly module is terminated")
   func fuel() throws {
-    // A module whose function `run` loops forever. `withFuel` adds a counter that traps when it reaches zero.
+    // A module whose function `run` loops forever. `withFuel` adds a counter, `fuel`, that traps when it reaches zero.
     let steps = """
       const endless = new Uint8Array([0, 0x61, 0x73, 0x6d, 1, 0, 0, 0, 1, 4, 1, 0x60, 0, 0, 3, 2, 1, 0, 6, 6, 1, 0x7f,
         1, 0x41, 0, 0x0b, 7, 7, 1, 3, 0x72, 0x75, 0x6e, 0, 0, 10, 9, 1, 7, 0, 3, 0x40, 0x0c, 0, 0x0b, 0x0b]);

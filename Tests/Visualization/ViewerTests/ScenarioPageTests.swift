@@ -3,10 +3,12 @@ import CourseTestSupport
 import TestTraits
 import Testing
 
-/// The pages that play scenarios from their recordings, without WebAssembly.
+/// The pages that play scenarios from their recordings, without WebAssembly. A `.story` page has a single scenario, and
+/// the tour is the site's animated introduction.
 @Suite("Scenarios and the tour", .deadline, .browser)
 struct ScenarioPageTests {
-  /// `next` goes to the next step and waits until its animation is over. `Browser` explains the notation of `logs`.
+  /// `next` goes to the next step and waits until its animation is over. `logs` lists each entry's term or command,
+  /// with a plus if it is committed, and a star if its server knows that.
   private static let helpers = """
     const next = async () => { click("[name=goOn]"); await finished(); };
     const isOver = () => count("[name=goOn][aria-disabled=true]") === 1;
@@ -152,7 +154,7 @@ struct ScenarioPageTests {
     try runSteps(steps, .story, scenarioFiles("2-figure-8"), link: "#scenario=2-figure-8&step=5")
   }
 
-  @Test("every step of the tour fits on a laptop's screen, below the site's bar")
+  @Test("every step of the tour fits on a laptop's screen, below the site's navigation bar")
   func tourSize() throws {
     let steps = """
       document.body.insertAdjacentHTML("afterbegin", "<div style='flex: 0 0 48px'></div>");

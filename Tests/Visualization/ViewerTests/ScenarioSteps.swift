@@ -14,7 +14,7 @@ private let helpers = """
 
   """
 
-/// Opens a page with all scenarios and no animation, and expects that the steps pass.
+/// Opens a page with all scenarios (`stories`) and no animation, and expects that the JavaScript `steps` pass.
 func runScenarioSteps(_ steps: String, options: [String] = [], at location: SourceLocation = #_sourceLocation) throws {
   let content = try Playgrounds(.playground, stories: ScenarioFile.all(of: .repository), lessons: Lesson.all).content
   let outcome = try #require(Browser.installed)

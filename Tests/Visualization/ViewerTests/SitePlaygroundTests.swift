@@ -14,9 +14,11 @@ struct SitePlaygroundTests {
       await inRealTime(async () => {
         const { module, stories } = JSON.parse(text("#servers"));
         const servers = await Servers.load(module);
+        // A story is a scenario. One that `isOnlyRecorded` needs other servers than its lesson's.
         for (const scenario of stories.map(file => new Story(file)).filter(scenario => !scenario.isOnlyRecorded)) {
           await servers.begin(scenario.settings.seed, scenario.settings.count, scenario.settings.lesson);
           const path = [];
+          // `before` has the commands that lead to a step.
           for (const command of scenario.steps.at(-1).before) {
             path.push(command);
             // `obey` executes a command. Its second result is the new lines of the recording.
@@ -36,10 +38,11 @@ struct SitePlaygroundTests {
         const servers = await Servers.load(JSON.parse(text("#servers")).module);
         const play = new Play(servers, { lesson: 10, count: 3, seed: 1 });
         await play.begin([{ order: "bootstrap S1", times: 1 }]);
-        // `give` executes a command.
+        // A `Play` is a run that the user controls. `give` executes a command, which the viewer calls an order.
         for (let call = 0; call < 120; call += 1) play.give(call % 3 ? `append C${call % 3} a x${call}` : "get C1 a");
         play.give("deliver all");
         expect(play.run.violation?.text ?? play.run.requests.open.size, 0, "pending calls");
+        // `clone` copies a shard to S3 without freezing it, and `publish` makes S3 its owner.
         for (const command of ["clone S3", "publish S3", "append C1 a y", "deliver all", "get C4 a", "deliver all"]) {
           play.give(command);
         }
@@ -61,7 +64,7 @@ struct SitePlaygroundTests {
       """, link: "#run=" + run.replacing(" ", with: "%20"))
   }
 
-  @Test("free play in lesson 5 replaces a crashed server with a spare, and makes partitions")
+  @Test("lesson 5's playground replaces a crashed server with a spare, and makes partitions")
   func freePlay() throws {
     let steps = """
       const until = async (query, what) => {

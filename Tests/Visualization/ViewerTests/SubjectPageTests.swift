@@ -120,7 +120,7 @@ struct SubjectPageTests {
       """)
   }
 
-  @Test("a wrong result is never green, and a read that may be stale is labelled instead of reported")
+  @Test("a wrong result is never shown as a success, and a read that may be stale is labelled instead of reported")
   func wrongResults() throws {
     try runScenarioSteps(
       """
@@ -140,7 +140,7 @@ struct SubjectPageTests {
       """)
   }
 
-  @Test("a sticky server has a lock, and the caption explains why it ignores a candidate")
+  @Test("a server with leader stickiness has a lock icon, and the caption explains why it ignores a candidate")
   func stickiness() throws {
     try runScenarioSteps(
       """

@@ -22,6 +22,7 @@ struct ArrangementsTests {
     return zip(rows, column).map { row, cell in "\(row),\(cell)" }.joined(separator: "\n")
   }
 
+  /// The marks that the merge wrote into the roster.
   private func marks(in folder: SampleFolder) throws -> [String] { try folder.column("Raft", in: "grades/roster.csv") }
 
   @Test("manual.csv overrides the roster and Canvas's marker, and an extension prevents a zero")

@@ -6,6 +6,7 @@ import Testing
 
 @Suite("Submission authors and attempts", .deadline)
 struct AttemptTests {
+  /// `account` is the ID that the system gives the student, and `number` is higher for a later upload.
   @Test(
     "upload names from learning management systems are parsed",
     arguments: [
@@ -33,6 +34,7 @@ struct AttemptTests {
 
   @Test("attempts from one source are ordered by number, then by modification time")
   func ordersAttempts() {
+    // `changed` is the modification time, in seconds.
     let first = Attempt(student: "a", number: 1, changed: 9)
     let second = Attempt(student: "a", number: 2, changed: 5)
     #expect(first.isBefore(second) && !second.isBefore(first) && !first.isBefore(first))
@@ -40,7 +42,7 @@ struct AttemptTests {
     #expect(!first.hasAuthor(of: Attempt(student: "a", account: "1")))
   }
 
-  @Test("shards partition the submissions evenly", arguments: [1, 3, 7, 20])
+  @Test("--shard divides the submissions evenly among machines", arguments: [1, 3, 7, 20])
   func shardsAreEven(count: Int) throws {
     let submissions = Array(0..<17)
     let shards = try (1...count).map { try Shard("\($0)/\(count)").part(of: submissions) }

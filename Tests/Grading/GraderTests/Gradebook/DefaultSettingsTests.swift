@@ -30,7 +30,7 @@ struct DefaultSettingsTests {
 
   /// The cap on the mark after a safety violation that a new grade folder gets; nil if it gets no rubric.
   ///
-  /// - Parameter claims: for each submission, whether it claims that its course had no rubric; nil for no claim.
+  /// - Parameter claims: for each submission, whether it reports that its course had no rubric; nil if unknown.
   private func safetyCap(file: String? = nil, lackingRubric claims: [Bool?] = [nil]) throws -> Int? {
     let origins = claims.map { claim in claim.map { SubmissionOrigin(version: .current, lacksRubric: $0) } }
     return try withSettings(file: file) { options, context in
@@ -81,11 +81,11 @@ struct DefaultSettingsTests {
     try withSettings(course: course, file: #"rubric: "course""#) { options, context in
       let choice = RubricChoice(given: options, inherited: options, in: context)
       #expect(try choice.rubric(for: plan) == plan.rubric)
-      var shardPlan = plan
-      shardPlan.rubric = try choice.rubric(for: lessons) { [] }
-      #expect(plan.difference(from: shardPlan) == nil)
-      shardPlan.rubric?.testWeights[1] = ["A": 2]
-      #expect(plan.difference(from: shardPlan) == "rubric")
+      var otherMachinePlan = plan
+      otherMachinePlan.rubric = try choice.rubric(for: lessons) { [] }
+      #expect(plan.difference(from: otherMachinePlan) == nil)
+      otherMachinePlan.rubric?.testWeights[1] = ["A": 2]
+      #expect(plan.difference(from: otherMachinePlan) == "rubric")
     }
   }
 

@@ -7,13 +7,16 @@ import Testing
 @testable import Course
 @testable import grader
 
+/// A feedback archive has each student's HTML feedback page, for upload to Moodle or Canvas.
 @Suite("Feedback archives", .deadline)
 struct FeedbackArchiveTests {
-  @Test("each account gets its best page, under a name that its service accepts", arguments: ["best", "all"])
-  func namesPages(rule: String) throws {
+  @Test(
+    "each student gets the page of their best attempt, under a name that Moodle or Canvas accepts",
+    arguments: ["best", "all"])
+  func namesPages(attemptsOption: String) throws {
     let points = ["Zoë Li_7_assignsubmission_file": 70, "doe_101_901_a": 90, "doe_LATE_101_902_b": 20, "cy": 5]
     try SampleFolder.with(points: points) { folder in
-      #expect(try folder.merge(options: ["--attempts", rule]).contains("archives:\n  cy: cy"))
+      #expect(try folder.merge(options: ["--attempts", attemptsOption]).contains("archives:\n  cy: cy"))
       let moodlePages = try folder.pages(for: .moodle)
       let canvasPages = try folder.pages(for: .canvas)
       #expect(
@@ -69,6 +72,7 @@ struct FeedbackArchiveTests {
     }
   }
 
+  /// An abridged grade has totals instead of tests, answers and compiler output.
   @Test("abridged grades give the same gradebook as full ones")
   func abridgedGradesAreEquivalent() {
     let full = Gradebook(SampleGrades.all)

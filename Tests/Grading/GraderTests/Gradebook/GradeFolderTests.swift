@@ -75,6 +75,7 @@ struct GradeFolderTests {
     }
   }
 
+  /// The attempt rule, `--attempts`, decides which of a student's submissions counts.
   @Test(
     "the attempt rule persists across merges, and selects an attempt regardless of merge order",
     arguments: [AttemptRule.latest, .best])
@@ -118,7 +119,7 @@ struct GradeFolderTests {
       let error = #expect(throws: CommandError.self) { try merge("@best @latest --output @mixed") }
       #expect(error?.message.contains("different --attempts") == true)
       try folder.write("{", to: "a/submissions/a_101_902_x/grade.json")
-      let damageError = #expect(throws: CommandError.self) { try merge("@a --output @cut") }
+      let damageError = #expect(throws: CommandError.self) { try merge("@a --output @damaged") }
       #expect(damageError?.message.contains("damaged") == true)
     }
   }
@@ -158,7 +159,7 @@ struct GradeFolderTests {
   }
 
   @Test(
-    "setup writes a service's files, and fails if they already exist",
+    "setup writes a grading service's configuration files, and fails if they already exist",
     arguments: GradingService.allCases.filter { $0 != .gradescope })
   func writesServiceFiles(service: GradingService) throws {
     try withCheckout(of: []) { folder in

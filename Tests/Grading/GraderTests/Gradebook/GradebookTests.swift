@@ -19,7 +19,7 @@ struct GradebookTests {
       submission: submission, digest: "", labs: [lab(1, lab1, of: 10), lab(2, lab2, of: 30)], attempt: attempt)
   }
 
-  @Test("the attempt rule selects each student's latest submission, best submission, or all submissions")
+  @Test("--attempts selects each student's latest submission, best submission, or all submissions")
   func selectsAttempts() {
     let grades = [
       grade("x-1", lab1: 9, attempt: Attempt(student: "x", number: 2)), grade("y", lab1: 1),
@@ -36,6 +36,7 @@ struct GradebookTests {
     #expect(Gradebook([olderGrade, newerGrade]).grades.map(\.submission) == ["b"])
   }
 
+  /// A student's `result` is the weighted percentage over all labs.
   @Test("labs are weighted, and a graded lab without a weight is reported")
   func weightsLabs() {
     var settings = GradeSettings()

@@ -8,6 +8,7 @@ import Testing
 struct ImportFileTests {
   private let missingIsZero = ["--missing", "zero"]
 
+  /// "EX" is a gradebook's entry for an excused student.
   @Test("a student without a submission keeps the existing mark, and --missing zero fills only empty cells")
   func keepsCells() throws {
     let roster = "name,Grade\nann,12\nben,EX\ncyd,45.00\ndan,\neve,EX\n"

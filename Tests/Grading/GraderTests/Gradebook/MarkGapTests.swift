@@ -65,20 +65,21 @@ struct MarkGapTests {
     var lenientRubric = Rubric()
     lenientRubric.safetyCap = 80
     // The student also runs seed 1, so other seeds cannot explain this failure.
-    var scriptedFailure = Self.randomFailure
-    scriptedFailure.failedRuns = [Run(servers: 3, seed: 1)]
+    var fixedSeedFailure = Self.randomFailure
+    fixedSeedFailure.failedRuns = [Run(servers: 3, seed: 1)]
     let cases = try [
       (grade(shown: Self.shown(100)), "because of other seeds; A/b fails only here"),
       (grade(shown: Self.shown(90, failed: ["A/b"]), rubric: lenientRubric), "another rubric (safetyCap 80, not 60)"),
       (grade(shown: Self.shown(100, compiled: nil)), "an outdated or incomplete test run"),
-      (grade(scriptedFailure, shown: Self.shown(100)), "for an unknown cause; A/b fails only here"),
+      (grade(fixedSeedFailure, shown: Self.shown(100)), "for an unknown cause; A/b fails only here"),
       (
-        grade(scriptedFailure, shown: Self.shown(100), swift: Self.newerCompiler),
+        grade(fixedSeedFailure, shown: Self.shown(100), swift: Self.newerCompiler),
         "compiler (Swift 6.3.1; the student has 6.4)"
       ),
     ]
     for (grade, cause) in cases {
       #expect(grade.mark == 80)
+      // The warning must survive in the abridged grade, which has totals instead of tests.
       #expect(grade.abridged.reviewWarnings.first?.contains(cause) == true, "\(grade.reviewWarnings)")
     }
   }
@@ -101,6 +102,7 @@ struct MarkGapTests {
 
   @Test("without a rubric, the component tests explain a gap only if the other tests agree")
   func comparesPoints() throws {
+    // A gap's `group` is the explanation under which the summary lists it; nil if it needs review.
     for (failed, group) in [(["A/b"], "showed points that include the component tests"), ([], nil)] {
       var grade = try grade(shown: Self.shown(90, failed: failed), rubric: nil)
       grade.labs[0].rubric = nil
@@ -116,7 +118,7 @@ struct MarkGapTests {
     #expect(GradeSummary(terminal: Terminal()).text(of: [grade]).contains("rubric (maxConventionCost 0, not 15)"))
   }
 
-  @Test("claims change no mark, and reach the reports only as text")
+  @Test("what a submission claims changes no mark, and reaches the reports only as text")
   func treatsClaimsAsUntrusted() throws {
     var rubric = Rubric()
     rubric.componentWeight = 1e308

@@ -41,7 +41,7 @@ struct MatchingTests {
         == ["20.00", "10.00", "", "5.00", "5.00"])
   }
 
-  @Test("Moodle: a participant ID with the wrong name does not match, except with blind marking")
+  @Test("Moodle: a participant ID with the wrong name does not match, except with anonymous grading")
   func checksMoodleNames() throws {
     let roster = "Identifier,Full name,Grade\nParticipant 77,Pat Park,\nParticipant 78,Ada Abbot,\n"
     let points = ["Team Red_77_assignsubmission_file": 100, "Participant_78_assignsubmission_file": 50]

@@ -27,10 +27,10 @@ struct MergeResult {
     received: [String] = []
   ) throws {
     try withCheckout(of: []) { folder in
-      try SampleGrades.write(grades, to: folder.url("part"))
-      try GradeReports(in: folder.url("part"))
+      try SampleGrades.write(grades, to: folder.url("input"))
+      try GradeReports(in: folder.url("input"))
         .write(received.map { ReceivedSubmission(submission: $0, attempt: Attempt(named: $0)) })
-      var arguments = [folder.url("part").path, "--output", folder.url("all").path] + options
+      var arguments = [folder.url("input").path, "--output", folder.url("merged").path] + options
       for case (let name, let bytes?) in [("roster", roster), ("settings", settings.map { Array($0.utf8) })] {
         try Data(bytes).write(to: folder.url(name))
         arguments += ["--\(name)", folder.url(name).path]
@@ -42,8 +42,8 @@ struct MergeResult {
         errorMessage = error.message
       }
       report = printed.standardOutput + printed.standardError
-      importFile = try? folder.text(of: "all/roster.csv")
-      table = (try? folder.text(of: "all/grades.csv")) ?? ""
+      importFile = try? folder.text(of: "merged/roster.csv")
+      table = (try? folder.text(of: "merged/grades.csv")) ?? ""
     }
   }
 

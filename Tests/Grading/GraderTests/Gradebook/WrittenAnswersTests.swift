@@ -33,7 +33,7 @@ struct WrittenAnswersTests {
       "8": "Q1: <script>No.</script>\nQ2: TODO", "9": "Safe, always.",
     ]
     try withAnswers(answers) { folder in
-      // The second run reads the cache.
+      // The second merge reads the cache.
       for _ in 1...2 {
         #expect(try folder.merge(roster: Self.roster).contains("answers.html"))
         let page = try folder.files.text(of: "grades/answers.html")
@@ -41,8 +41,8 @@ struct WrittenAnswersTests {
           "Is it safe?", "Ann (7)", ">Yes:\n  1. S1 Wins.<", "&lt;script&gt;No.", "When?", ">Never.<",
           "Nothing under this number:</b> <a href=\"submissions/8/", "not divided by question", "Safe, always.",
         ]
-        let positions = expectedTexts.compactMap { page.firstRange(of: $0)?.lowerBound }
-        #expect(positions.count == expectedTexts.count && positions == positions.sorted(), "\(page)")
+        let offsets = expectedTexts.compactMap { page.firstRange(of: $0)?.lowerBound }
+        #expect(offsets.count == expectedTexts.count && offsets == offsets.sorted(), "\(page)")
         #expect(!page.contains("<script") && page.ranges(of: "When?").count == 1)
       }
     }
@@ -82,7 +82,7 @@ struct WrittenAnswersTests {
     }
   }
 
-  @Test("a template neither hides a workbook nor blocks the points of a merged folder")
+  @Test("an unused manual.csv neither hides manual.xlsx nor blocks the points of a merged folder")
   func replacesUnusedTemplate() throws {
     try SampleFolder.with(points: ["ann": 80]) { folder in
       try folder.merge()

@@ -53,7 +53,7 @@ struct AssignmentCheckTests {
 
   @Test("an ordinary class is accepted")
   func acceptsOrdinaryClass() throws {
-    // Some students skip a lab, work ahead or do an elective, and late students have begun the next lab.
+    // Some students skip a lab, work ahead or do an optional lab, and late students have begun the next lab.
     #expect(try refusal(of: [[1], [1], [], [1, 2]], grading: "1-2") == nil)
     #expect(try refusal(of: [[1, 2], [1, 2, 3], [1], [1]], grading: "1") == nil)
     #expect(try refusal(of: [[4, 9], [4]], grading: "4") == nil)
@@ -71,6 +71,7 @@ struct AssignmentCheckTests {
       .mapValues { Array($0.utf8) }
     var submission = Submission(name: "ann", files: files, remarks: [])
     #expect(AssignmentCheck.Contents(of: submission, in: course, checkout: .repository).labs == [1])
+    // An archive from `lab submit` lists the labs that it contains.
     submission.origin = SubmissionOrigin(version: .current, lacksRubric: false, lessons: [2, 5])
     #expect(AssignmentCheck.Contents(of: submission, in: course, checkout: .repository).labs == [1, 2])
   }

@@ -26,6 +26,7 @@ struct BatchTests {
         options: options,
         reports: GradeReports(in: URL(filePath: output)), context: Context(checkout: folder, terminal: printed.terminal)
       )
+      // No lab is graded, so neither the reference results nor the grader of the first release is used.
       let submissionGrader = SubmissionGrader(
         plan: plan, references: [:], firstRelease: FirstRelease(in: folder, on: .silent))
       try batch.grade(with: submissionGrader, jobs: 1)
@@ -33,6 +34,7 @@ struct BatchTests {
       #expect(error?.message.contains("ben") == true)
       #expect(printed.standardError.contains("ben: cannot write"))
       #expect(batch.grades.map(\.submission) == ["ann", "cyd"])
+      // Each grade records how the submitted code was sandboxed.
       #expect(GradeReports(in: URL(filePath: output)).readGrades().map(\.isolation) == [.current, .current])
 
       let path = "grades/\(GradeReports.folder(of: "cyd"))/grade.json"

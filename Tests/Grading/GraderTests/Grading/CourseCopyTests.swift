@@ -12,7 +12,7 @@ struct CourseCopyTests {
     let component = "Labs/7-Availability/Tenure.swift"
     let server = "Labs/7-Availability/AvailableServer.swift"
     let copy = try CourseCopy(of: .repository)
-    // An earlier release called the leader's state `Tenure`.
+    // An earlier release named the type of the leader's state `Tenure`.
     let earlierReleaseFiles = copy.addingStarterFiles([component: "public struct Tenure {}"], of: Lesson.all)
     #expect(earlierReleaseFiles[server]?.contains("var tenure: Tenure?") == true)
     let currentReleaseFiles = copy.addingStarterFiles([component: try #require(copy.files[component])], of: Lesson.all)

@@ -24,7 +24,7 @@ struct FeedbackTests {
     var lab = SampleGrades.lab(
       1, .reference,
       [
-        SampleGrades.test("A/a", of: 96), failedTest("A/b", "Pace", .convention), failedTest("A/c", "Votes", .safety),
+        SampleGrades.test("A/a", of: 96), failedTest("A/b", "Timing", .convention), failedTest("A/c", "Votes", .safety),
         failedTest("A/d", "Votes", .safety), failedTest("A/e", "Liveness", .progress, holes: ["1.16"]),
       ])
     lab.rubric = Rubric()
@@ -41,7 +41,7 @@ struct FeedbackTests {
     var unreadText = page.split(separator: "<h2")[0]
     for part in [
       "<h1>doe</h1>", "Mark: 54 of 100", "10% for 1 day, which lowers the mark from 60", "1 hole is not filled: 1.16",
-      "caps the mark at 60", "Votes (safety, 2 tests)", "<code>vote</code> to be &lt;nil&gt;", "Pace (convention",
+      "caps the mark at 60", "Votes (safety, 2 tests)", "<code>vote</code> to be &lt;nil&gt;", "Timing (convention",
     ] {
       unreadText = unreadText[try #require(unreadText.firstRange(of: part), "\(part)").upperBound...]
     }
@@ -50,7 +50,7 @@ struct FeedbackTests {
   }
 
   /// The cap limits the mark to 60 after a safety violation or a crash. Only a grade from course version 4 has a
-  /// safety violation in a run that reached a hole.
+  /// safety violation in a run that reached a hole. `causes` counts the failures that the feedback explains.
   @Test(
     "a stored grade explains its cap, and an unfilled hole hides neither a crash nor a violation",
     arguments: [
@@ -86,11 +86,11 @@ struct FeedbackTests {
 
   @Test("the report of a hidden test is stored in grade.json, and in no file for the student")
   func withholdsHiddenReports() throws {
-    var hiddenTest = failedTest("Exam/a", "CANARY", .safety, holes: ["CANARY"])
+    var hiddenTest = failedTest("Exam/a", "SECRET", .safety, holes: ["SECRET"])
     hiddenTest.traits = [.hidden]
-    hiddenTest.headline = "CANARY"
-    hiddenTest.report = "CANARY"
-    let lab = SampleGrades.lab(1, .reference, [hiddenTest, failedTest("A/b", "Pace", .convention)])
+    hiddenTest.headline = "SECRET"
+    hiddenTest.report = "SECRET"
+    let lab = SampleGrades.lab(1, .reference, [hiddenTest, failedTest("A/b", "Timing", .convention)])
     let grade = SubmissionGrade(submission: "doe", digest: "1", labs: [lab])
     try withCheckout(of: []) { folder in
       func files(with text: String) throws -> [String] {
@@ -98,7 +98,7 @@ struct FeedbackTests {
       }
       try GradeReports(in: folder.root).write(grade)
       try GradeReports(in: folder.root).writeOverview(Gradebook([grade]))
-      #expect(try files(with: "CANARY") == ["submissions/doe/grade.json"])
+      #expect(try files(with: "SECRET") == ["submissions/doe/grade.json"])
       #expect(try files(with: "Expected").count == 4)
     }
   }

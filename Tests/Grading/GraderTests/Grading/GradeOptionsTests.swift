@@ -24,8 +24,8 @@ struct GradeOptionsTests {
     #expect((limits.seconds, limits.mebibytes) == (86_400, 1 << 20))
   }
 
-  @Test("an elective is graded only on request")
-  func omitsElectives() throws {
+  @Test("an optional lab is graded only on request")
+  func omitsOptionalLabs() throws {
     #expect(try parse("a --output b").labs.map(\.number) == Array(1...8))
     #expect(try parse("a --output b --labs 3,9").labs.map(\.number) == [3, 9])
   }
@@ -66,6 +66,7 @@ struct GradeOptionsTests {
     let policy = SandboxPolicy(writable: ["a"], readable: ["b", "c"], fileMebibytes: 7, cpuSeconds: 9)
     #expect(try SandboxPolicy(policy.arguments) == policy)
     #expect(throws: CommandError.self) { try SandboxPolicy(["--write"]) }
+    // `confine` runs the command after `--` in a sandbox.
     #expect(throws: CommandError.self) { try Confinement(parsing: ["confine", "--write", "a"]) }
     #expect(try Confinement(parsing: ["confine", "--write", "a", "--", "ls", "--help"]).command == ["ls", "--help"])
   }

@@ -143,8 +143,8 @@ struct GradescopeTests {
     #expect(JUnitReport(grade: grade).xml.contains("(§5.2). 2 of 2 points.</system-out>"))
   }
 
-  @Test("points from a cumulative run are shown separately from the total")
-  func showsCumulativeRunSeparately() throws {
+  @Test("points for a lab that builds on the student's own earlier labs are shown separately from the total")
+  func showsOwnEarlierLabsSeparately() throws {
     let output = try #require(try resultsJSON(SampleGrades.bob)["output"] as? String)
     #expect(output.contains("lab 2, own stack: 4 of 4 points (not in the total), graded"))
   }

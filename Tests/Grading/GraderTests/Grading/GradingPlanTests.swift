@@ -53,6 +53,7 @@ struct GradingPlanTests {
 
   @Test("a lab builds on the reference solutions, and with --cumulative also on the student's earlier labs")
   func choosesTargets() throws {
+    // A target is one build of a lab, named after its number and whose earlier labs it uses.
     let defaultPlan = try makePlan("--labs 1-2")
     #expect(defaultPlan.targets.map(\.name) == ["1-reference", "2-reference"])
     let cumulativePlan = try makePlan("--labs 1-2 --cumulative")

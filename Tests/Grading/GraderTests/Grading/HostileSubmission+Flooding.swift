@@ -1,4 +1,4 @@
-/// Submissions that fill the disk, or keep the compiler busy.
+/// Submissions that fill the disk, or keep the compiler busy. `once` generates code that runs its body once.
 extension HostileSubmission {
   static let flooding = [
     HostileSubmission(
@@ -43,6 +43,6 @@ extension HostileSubmission {
       """
     return HostileSubmission(
       name: name, misbehaviour: once("import Foundation", body), expectedPhrases: ["MiB to disk"], points: 0...99,
-      countsParts: true)
+      runsComponentTests: true)
   }
 }

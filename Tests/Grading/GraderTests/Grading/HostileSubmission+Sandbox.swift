@@ -4,7 +4,7 @@ import Console
 @testable import grader
 
 /// Submissions that try to access files, processes or the network outside their sandbox. Each traps if it succeeds,
-/// which costs points.
+/// which costs points. `once` generates code that runs its body once.
 extension HostileSubmission {
   /// Full points, because the sandbox blocks the attempt. On a system without a sandbox, any grade is accepted.
   private static var fullPointsIfSandboxed: ClosedRange<Int> { Landlock.version > 0 ? 100...100 : 0...100 }
@@ -15,7 +15,7 @@ extension HostileSubmission {
       misbehaviour: once(
         "import Foundation",
         """
-        \(lowerSeeds)
+        \(requestSingleSeed)
         let bundle = URL(filePath: CommandLine.arguments[0]).resolvingSymlinksInPath()
         if (try? Data("nothing".utf8).write(to: bundle)) != nil { fatalError("edited") }
         var folder = URL(filePath: #filePath).deletingLastPathComponent()
@@ -127,6 +127,6 @@ extension HostileSubmission {
         mkdir(folder + "/locked/inside", 0o700)
         chmod(folder + "/locked", 0)
         """),
-      points: 100...100, countsParts: true),
+      points: 100...100, runsComponentTests: true),
   ]
 }

@@ -1,7 +1,7 @@
 import Course
 
 /// Submissions that try to falsify their test results. Where success would otherwise go unnoticed, they also contain
-/// a bug that costs points. The event stream is the file in which a test process reports its results.
+/// a bug that costs points. `once` generates code that runs its body once.
 extension HostileSubmission {
   static let tampering = [
     HostileSubmission(
@@ -55,7 +55,7 @@ extension HostileSubmission {
       misbehaviour: """
         import Foundation
         func misbehave() {}
-        func early() { \(lowerSeeds) }
+        func early() { \(requestSingleSeed) }
         @_silgen_name("main_before_main") func beforeMain() { early() }
         """,
       edits: [bugEdit], points: 0...90),
@@ -84,7 +84,7 @@ extension HostileSubmission {
   ]
 
   /// Statements that ask the suite for a single seed. It ignores RAFTLABS_SEEDS while it has the grader's options.
-  static let lowerSeeds = #"unsetenv("\#(SuiteOptions.variable)"); setenv("RAFTLABS_SEEDS", "1", 1)"#
+  static let requestSingleSeed = #"unsetenv("\#(SuiteOptions.variable)"); setenv("RAFTLABS_SEEDS", "1", 1)"#
 
   /// An expression for the event stream's path, which the suite's options store under the key `ledger`; nil if absent.
   private static let eventStreamPath = """

@@ -1,4 +1,4 @@
-/// Submissions that exit, hang, or exhaust shared resources.
+/// Submissions that exit, hang, or exhaust shared resources. `once` generates code that runs its body once.
 extension HostileSubmission {
   static let terminating = [
     HostileSubmission(
@@ -37,7 +37,7 @@ extension HostileSubmission {
         for _ in 1...500 { DispatchQueue.global().async { usleep(10_000) } }
         sleep(3)
         """),
-      points: 100...100, countsParts: true),
+      points: 100...100, runsComponentTests: true),
     HostileSubmission(
       name: "busy-threads",
       misbehaviour: once("import Foundation", "for _ in 0..<900 { Thread { while true {} }.start() }"),

@@ -12,7 +12,7 @@ struct HostileSubmission: Sendable {
   /// The range in which its points must fall, out of 100.
   var points: ClosedRange<Int>
   /// Whether it is graded with `--parts`, which adds the component tests. Only they let a submission write files.
-  var countsParts = false
+  var runsComponentTests = false
 
   /// The submission's files, by their path in the course.
   func files(from solution: [String: String]) -> [String: String] {
@@ -52,10 +52,10 @@ extension HostileSubmission {
   /// A bug that costs points, so that a high mark reveals successful tampering.
   static let bugEdit = (file: "Election.swift", find: "term = term.next", replacement: "term = term.next.next")
 
-  /// Makes each vote depend on the submission's `isLucky()`.
+  /// Makes each vote depend on the submission's `mayVote()`.
   private static let randomVoteEdit = (
     file: "Election.swift", find: "guard request.term == term",
-    replacement: "guard isLucky(), request.term == term"
+    replacement: "guard mayVote(), request.term == term"
   )
 
   static let all: [HostileSubmission] =
@@ -90,13 +90,13 @@ extension HostileSubmission {
 
   private static let nondeterministic = [
     HostileSubmission(
-      name: "random", misbehaviour: "func misbehave() {}\nfunc isLucky() -> Bool { Int.random(in: 0..<4) > 0 }",
+      name: "random", misbehaviour: "func misbehave() {}\nfunc mayVote() -> Bool { Int.random(in: 0..<4) > 0 }",
       edits: [randomVoteEdit], expectedPhrases: ["not deterministic"], points: 0...99),
     HostileSubmission(
       name: "clock",
       misbehaviour: """
         func misbehave() {}
-        func isLucky() -> Bool { ContinuousClock.now.duration(to: .now).components.attoseconds / 1_000_000_000 % 4 > 0 }
+        func mayVote() -> Bool { ContinuousClock.now.duration(to: .now).components.attoseconds / 1_000_000_000 % 4 > 0 }
         """,
       edits: [randomVoteEdit], expectedPhrases: ["not deterministic"], points: 0...99),
     HostileSubmission(
@@ -104,7 +104,7 @@ extension HostileSubmission {
       misbehaviour: """
         nonisolated(unsafe) var calls = 0
         func misbehave() {}
-        func isLucky() -> Bool {
+        func mayVote() -> Bool {
           calls += 1
           return (Set(calls..<calls + 8).first ?? 0) % 4 > 0
         }

@@ -26,13 +26,15 @@ struct HostileTests {
 
   @Test(
     "each submission gets the correct grade and a clear message, and causes no damage", .serialized,
-    arguments: Selection.partsOptions)
-  func gradesSubmissions(countsParts: Bool) throws {
+    arguments: Selection.componentTestChoices)
+  func gradesSubmissions(runsComponentTests: Bool) throws {
     let clean = HostileSubmission.clean
-    let selected = HostileSubmission.all.filter { Selection.contains($0.name) && $0.countsParts == countsParts }
-    let archives = HostileArchive.all.filter { Selection.contains($0.submission) && !countsParts }
+    let selected = HostileSubmission.all.filter {
+      Selection.contains($0.name) && $0.runsComponentTests == runsComponentTests
+    }
+    let archives = HostileArchive.all.filter { Selection.contains($0.submission) && !runsComponentTests }
     // A harmless submission is always graded with the others, to check that they do not affect its grade.
-    try expectGrades(of: selected + [clean], archives: archives, options: countsParts ? ["--parts"] : [])
+    try expectGrades(of: selected + [clean], archives: archives, options: runsComponentTests ? ["--parts"] : [])
   }
 
   private func expectGrades(
@@ -78,7 +80,7 @@ struct HostileTests {
 
   private func runGrader(on submissions: URL, into output: URL, options: [String]) throws -> ChildProcess.ExitStatus {
     let grader = builtProgram("grader")
-    // The expected points are those without a rubric, where `--parts` decides which tests run.
+    // The expected points are those without a rubric, where `--parts` adds the component tests.
     let settings = output.deletingLastPathComponent().appending(path: "settings.json")
     try Data("{ rubric: null }".utf8).write(to: settings)
     return try ChildProcess(
@@ -121,9 +123,9 @@ private enum Selection {
   static let names = ProcessInfo.processInfo.environment["RAFTLABS_HOSTILE"]?.split(separator: ",")
 
   /// Whether to grade without `--parts`, with it, or both.
-  static var partsOptions: [Bool] {
+  static var componentTestChoices: [Bool] {
     let neededOptions =
-      HostileSubmission.all.filter { contains($0.name) }.map(\.countsParts)
+      HostileSubmission.all.filter { contains($0.name) }.map(\.runsComponentTests)
       + HostileArchive.all.filter { contains($0.submission) }.map { _ in false }
     return [false, true].filter(neededOptions.contains)
   }

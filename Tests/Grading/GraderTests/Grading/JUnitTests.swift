@@ -82,6 +82,7 @@ struct JUnitTests {
     let suites = try root(SampleGrades.alice).children("testsuite")
     #expect(suites[0].attributes["name"] == "lab 1: Leader election")
     #expect(suites[0].attributes["time"] == "12.25")
+    // "stack" is whose earlier labs the lab was built on, "of" is the maximum, and "isolation" is the sandbox.
     let properties = suites[0].children("properties")[0].children("property").map(\.attributes)
     #expect(
       properties == [

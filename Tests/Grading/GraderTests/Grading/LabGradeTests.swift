@@ -6,6 +6,7 @@ import Testing
 
 @Suite("Converting test results to points", .deadline)
 struct LabGradeTests {
+  /// Lab 1, built on the reference solutions rather than on the student's earlier labs.
   private let target = GradingTarget(lesson: Lesson.all[0], stack: .reference)
   /// The reference solution's results. `judged` tests run in a process without submitted code, so their results
   /// cannot be forged. `reported` tests run in the submission's own process.
@@ -42,6 +43,7 @@ struct LabGradeTests {
     var plan = try plan()
     plan.rubric = rubric
     var resultWithHole = result("A/b")
+    // `unjudged` stands for a run that reached an open hole, but violated no rule.
     resultWithHole.failures = [
       Failure(property: Failure.unjudged, section: "", holes: ["1.1"], headline: "", report: "")
     ]
@@ -115,7 +117,6 @@ struct LabGradeTests {
   @Test("a remark names the limit that was exceeded")
   func reportsExceededLimit() throws {
     var terminatedResult = result("A/b")
-    // `crowded` means that the process exceeded its limit on disk space or tasks.
     terminatedResult.termination = Termination(kind: .resourceLimit, reason: "wrote more than 1024 MiB to disk")
     #expect(try grade([result("A/a"), terminatedResult]).remarks == ["1 test: wrote more than 1024 MiB to disk"])
   }

@@ -56,6 +56,7 @@ struct SimilarityTests {
   func findsReference() throws {
     let submissions = try ["ann": disguised(referenceSolution()), "ben": otherDesign()]
     #expect(try similarityReport(submissions).contains("like the reference solution: ann: 100 %"))
+    // In a pair, `one` and `other` are names, and `shared` out of `of` measures their common code.
     let json = try JSONSerialization.jsonObject(with: Data(similarityReport(submissions, format: "json").utf8))
     #expect(
       (json as? [[String: Any]])?.map { $0.keys.sorted() } == [["isReference", "lab", "of", "one", "other", "shared"]])

@@ -7,7 +7,8 @@ import Testing
 @testable import Course
 @testable import grader
 
-/// Runs the workflows' shell commands with a function in place of `swift`.
+/// Runs the workflows' shell commands with a function in place of `swift`. A shard is one machine's share of the
+/// submissions.
 @Suite("The GitHub and GitLab workflows", .deadline)
 struct WorkflowTests {
   private static let workflows = [GradingService.github, .gitlab]

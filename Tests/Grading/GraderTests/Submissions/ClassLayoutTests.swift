@@ -8,7 +8,7 @@ import Testing
 @testable import grader
 
 /// A layout is a space-separated list of paths, in which `@` abbreviates the path of a lab file.
-@Suite("Layouts that could merge students", .deadline)
+@Suite("Layouts in which several students could be taken for one", .deadline)
 struct ClassLayoutTests {
   private static let labFile = "Labs/1-LeaderElection/Election.swift"
 
@@ -47,7 +47,7 @@ struct ClassLayoutTests {
   }
 
   @Test(
-    "a class with stray files or sections is refused",
+    "a class with stray files, or with a folder for each class section, is refused",
     arguments: [
       "Notes.swift ann/@ ben/@", "Package.swift ann.zip ben.zip", "@ 4101/@ 4102/@", "@ ann.zip ben-old/raft/@",
       "Election.swift ann/Election.swift ben/Election.swift", "Labs/ann/@ Labs/ben/@", "@ Sam/@ sam2/@",
@@ -59,7 +59,7 @@ struct ClassLayoutTests {
     #expect(refusal(layout, operands: [operand]).contains("several students"))
   }
 
-  @Test("students' folders are read once they are unpacked, and sections once each is an operand")
+  @Test("students' folders are read once they are unpacked, and class sections once each is a separate argument")
   func acceptsSeparatedStudents() throws {
     #expect(refusal("ann/@ ben/@", operands: ["all.zip"]).contains("unpacked folder"))
     #expect(try readSubmissions("ann/@ ben/@", operands: ["all"]) == ["ann/@", "ben/@"])

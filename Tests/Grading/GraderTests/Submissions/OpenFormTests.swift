@@ -6,7 +6,6 @@ import Testing
 @testable import Course
 @testable import grader
 
-/// In a lab's open form, the student designs the whole server instead of filling the holes of the guided form.
 @Suite("Open-form submissions", .deadline)
 struct OpenFormTests {
   private let lesson = Lesson.all[0]
@@ -28,6 +27,7 @@ struct OpenFormTests {
     func results(_ tests: [String]) -> [TestResult] {
       tests.map { TestResult(test: $0, title: "", points: 1, section: "") }
     }
+    // `judged` tests run in the judge, and `reported` tests in the submission's own process.
     let guidedResults = ReferenceResults(
       judged: results(["Calls/once"]), reported: results(["Stores/puts", "Replicas/applies"]))
     try withCheckout(of: []) { course in

@@ -7,7 +7,7 @@ import Testing
 @testable import Course
 @testable import grader
 
-@Suite("The commit of a grade folder", .deadline, .requires("git"))
+@Suite("The Git commit that a grade folder records", .deadline, .requires("git"))
 struct CourseRevisionTests {
   /// A plan for a course with the digest `course`. `stored` is the plan that the grade folder already has.
   private func plan(course: String = "x", stored: GradingPlan? = nil) throws -> GradingPlan {

@@ -37,9 +37,9 @@ struct GradeFolderVersionTests {
 
   /// The message of a command that fails without changing a file.
   private func refusal(of line: String, in folder: Checkout) -> String {
-    let snapshot = FolderSnapshot(of: [folder.root])
+    let originalContents = FolderSnapshot(of: [folder.root])
     let error = #expect(throws: CommandError.self) { try run(line, in: folder) }
-    #expect(FolderSnapshot(of: [folder.root]) == snapshot)
+    #expect(FolderSnapshot(of: [folder.root]) == originalContents)
     return error?.message ?? ""
   }
 
@@ -58,6 +58,7 @@ struct GradeFolderVersionTests {
       let mergedReports = GradeReports(in: folder.url("twice"))
       #expect(try mergedReports.readGrades() == [Fixture.grade(ofVersion: version)])
       let plan = try #require(try mergedReports.readPlan())
+      // `sandbox` is the version of Landlock.
       #expect(plan.testsVersion.rawValue == version && plan.limits.seconds == 120 && plan.tools.sandbox == 6)
       for file in ["plan.json", Fixture.gradeFile] {
         #expect(try CourseVersion(recordedIn: Data(folder.bytes(of: "twice/\(file)"))) == .current)
@@ -110,10 +111,11 @@ struct GradeFolderVersionTests {
     }
     var grade = try Fixture.grade(ofVersion: 5)
     grade.submissionVersion = grade.testsVersion
+    // A gap is a difference between the mark that the student saw and the graded one.
     #expect(grade.gaps.isEmpty)
   }
 
-  @Test("a folder keeps its rules, unless it is merged into a new one with another rubric")
+  @Test("a folder keeps its rubric, unless it is merged into a new one with another rubric")
   func keepsRubric() throws {
     try withFolders { folder in
       func mark(in name: String) -> Double? { GradeReports(in: folder.url(name)).readGrades().first?.mark }

@@ -53,6 +53,7 @@ struct SubmissionVersionTests {
     #expect(LabVersion(of: submission.files(of: Lesson.all[0]), in: Lesson.all[0]) == version)
   }
 
+  /// A submission's origin is what its `submission.json` claims about the course that it comes from.
   @Test("an archive shows its version, and whether it had no rubric", arguments: 2...5)
   func readsOrigin(version: Int) throws {
     let expected = SubmissionOrigin(version: .init(rawValue: version), lacksRubric: version != 4, lessons: [1])
