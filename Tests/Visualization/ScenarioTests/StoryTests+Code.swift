@@ -48,7 +48,7 @@ extension StoryTests {
     #expect(isCurrent, "\(path) is out of date. Regenerate it with `\(ScenarioFile.codeCommand)`.")
   }
 
-  /// Whether a function is given code, or a hole of this or an earlier lesson. A deliberate bug counts as this lesson's.
+  /// Whether a function is given code, or a hole of this or an earlier lesson. A deliberate bug is this lesson's.
   private static func origin(of function: SourceFunction, in scenario: ScenarioFile) -> FaultLocator.Origin {
     let path = function.path(in: Checkout.repository.root)
     guard let lesson = Lesson.all.first(where: { path.hasPrefix($0.sourceFolder + "/") }) else {
