@@ -17,7 +17,7 @@ func writeProfile(to buffer: UnsafeMutableRawPointer) -> Int32
 @_cdecl("__llvm_profile_runtime")
 public func suppressAutomaticProfile() {}
 
-/// Returns the address of the counters, and stores their number in `count`.
+/// Returns the address of the code coverage counters, and stores their number in `count`.
 @_cdecl("raftlabs_counters")
 public func counters(_ count: UnsafeMutablePointer<Int>) -> UnsafeMutablePointer<UInt64> {
   count.pointee = endOfCounters() - firstCounter()

@@ -7,6 +7,7 @@ extension CheckedCluster {
   /// itself, so that the failure report shows only that continuation.
   package mutating func runOnCopy(_ continuation: (inout CheckedCluster) throws -> Void) throws {
     var copy = tracing(nil)
+    // The copy does not stop at the event at which an interactive replay pauses.
     copy.end = nil
     let result = withIsolatedInput { Result { try withoutCoverage { try continuation(&copy) } } }
     guard case .failure(let error) = result else { return }
@@ -14,8 +15,8 @@ extension CheckedCluster {
     throw error
   }
 
-  /// Runs code without counting its coverage. Use it for copies of the cluster: a failure report does not show their
-  /// events, so it must not suspect the functions that they ran.
+  /// Runs code without counting its code coverage. Use it for copies of the cluster: a failure report does not show
+  /// their events, so it must not list the functions that they ran as suspects.
   package func withoutCoverage<Result>(_ body: () throws -> Result) rethrows -> Result {
     let counts = trace == nil ? nil : ExecutionCounts()
     defer { counts?.restore() }

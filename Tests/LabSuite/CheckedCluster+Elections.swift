@@ -37,9 +37,10 @@ extension CheckedCluster {
     return step
   }
 
-  /// Fires all stickiness timers, in case a design ignores candidates after hearing from a leader (§6). Leases depend
+  /// Ends leader stickiness (§6) on all servers by firing its timer, in case a design implements it. Leases depend
   /// on those timers, and the reference solution never needs this.
   public mutating func endStickiness() throws {
+    // Only the reference solution is held to all conventions.
     guard conventions != .all, simulation.settings.reads.mode != .lease else { return }
     let timer = Timer("stickiness")
     for id in running where isResponsive(id) && simulation.world.deadline(of: timer, at: id) != nil {
@@ -49,7 +50,7 @@ extension CheckedCluster {
 
   /// Checks the reply to a RequestVote. Not replying counts as a refusal.
   ///
-  /// The checkers have already rejected an unsafe vote. After any other unexpected reply, the script cannot proceed.
+  /// The checkers have already rejected an unsafe vote. After any other unexpected reply, the scenario cannot proceed.
   ///
   /// - Parameter rule: the rule that forbids the vote.
   public func expectVote(

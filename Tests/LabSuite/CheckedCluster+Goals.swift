@@ -2,15 +2,15 @@ import Checkers
 import Simulator
 import Vocabulary
 
-/// Scripts that drive servers toward a goal, however many messages and heartbeats their design needs.
+/// Scenario helpers that drive servers toward a goal, however many messages and heartbeats their design needs.
 extension CheckedCluster {
-  /// The number of heartbeats without a new entry or acknowledgment after which a script gives up.
+  /// The number of heartbeats without a new entry or acknowledgment after which a helper gives up.
   private static var maxIdleHeartbeats: Int { 30 }
 
   /// Delivers requests and replies between a leader and some followers, one at a time, until `isReached` is true. Fires
   /// the leader's heartbeat timer whenever none is in flight. Time does not advance.
   ///
-  /// - Parameter goal: completes the sentence "Expected …" if the script gives up, such as "S2 to store index 4".
+  /// - Parameter goal: completes the sentence "Expected …" if the helper gives up, such as "S2 to store index 4".
   /// - Returns: the number of conflicts that the followers reported.
   @discardableResult
   public mutating func replicate(
@@ -76,7 +76,7 @@ extension CheckedCluster {
     }
   }
 
-  /// Intercepts all in-flight messages of a kind from one server to another, oldest first.
+  /// Removes all in-flight messages of a kind from one server to another, and returns them, oldest first.
   public mutating func interceptAll(_ kind: Message.Kind, from sender: ServerID, to receiver: ServerID) -> [Envelope] {
     let envelopes = inFlight(kind).filter { $0.sender == sender && $0.receiver == receiver }
     for envelope in envelopes { simulation.world.withhold(envelope) }
@@ -84,7 +84,8 @@ extension CheckedCluster {
   }
 
   /// Returns whether the situation that a scenario tests has occurred. Another design may avoid it, and then skips the
-  /// rest of the scenario. The reference solution fails instead, so that the test cannot become vacuous unnoticed.
+  /// rest of the scenario. The reference solution fails instead, so that the test cannot silently stop testing
+  /// anything.
   public func reached(_ condition: Bool, _ situation: @autoclosure () -> String) throws -> Bool {
     try conventions.requireIfStrict(condition, .coverage, "Expected \(situation()), but that did not occur.")
     return condition
@@ -112,6 +113,7 @@ extension CheckedCluster where Server: ReplicatedLog {
 
   /// Proposes a command to each leader that has appended no no-op, so that it can commit earlier entries (§5.4.2).
   public mutating func ensureEntryInTerm() throws {
+    // `requireIfStrict` fails only the reference solution.
     for leader in leaders where status(leader)?.last.term != status(leader)?.term {
       try conventions.requireIfStrict(
         false, .replication, "Expected \(leader) to append an entry when it was elected, but it appended none.")

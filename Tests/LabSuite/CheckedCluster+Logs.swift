@@ -65,8 +65,9 @@ extension CheckedCluster {
 }
 
 extension CheckedCluster where Server: ReplicatedLog {
-  /// Proposes commands under random faults for a few seconds. A convention's own test uses this to enforce it in
-  /// situations that its script does not reach. Put it first, because `lab replay` shows a passing test's last run.
+  /// Proposes commands under random faults for a few seconds. The test for a convention uses this to check it in
+  /// situations that its scripted steps do not reach. Put it first, because `lab replay` shows a passing test's last
+  /// run.
   public mutating func proposeUnderFaults() throws {
     let faults = simulation.world.drawFaults()
     try run(for: .seconds(4), under: faults) { cluster throws(Violation) in

@@ -8,7 +8,7 @@ import Vocabulary
 extension CheckedCluster {
   /// Makes `inject` record its messages as the run's input.
   ///
-  /// - Parameter allowsForeign: whether foreign messages are delivered. Otherwise the first one ends the script.
+  /// - Parameter allowsForeign: whether foreign messages are delivered. Otherwise the first one ends the scenario.
   mutating func recordInjections(allowingForeign allowsForeign: Bool) {
     willInject = { cluster, message, sender, receiver throws(Violation) in
       let kind = "\(sender)'s \(message.kind)"

@@ -4,10 +4,10 @@ import Vocabulary
 
 /// A server that counts votes and replicas only when a reply arrives stalls if it is the only voter.
 extension CheckedCluster {
-  /// Runs a script. If it fails because of such a stall, the failure is ignored unless it is a safety violation.
-  mutating func allowingSingleVoterStall(_ script: (inout CheckedCluster) throws -> Void) throws {
+  /// Runs a scenario. If it fails because of such a stall, the failure is ignored unless it is a safety violation.
+  mutating func allowingSingleVoterStall(_ scenario: (inout CheckedCluster) throws -> Void) throws {
     do {
-      try script(&self)
+      try scenario(&self)
     } catch {
       guard Violation(error).category != .safety, isStalledWithSingleVoter else { throw error }
     }

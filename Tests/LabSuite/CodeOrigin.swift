@@ -44,15 +44,17 @@ enum CodeOrigin {
   static func sourceOption(of lesson: Int) -> String? {
     // Only a plain `swift test` leaves it to this process to find out whose code it tests.
     guard SuiteOptions.current.isReference == nil else { return SuiteOptions.current.sourceOption }
+    // `--mine` also uses the student's code for earlier lessons.
     if studentLessons.contains(lesson) { return studentLessons.contains { $0 < lesson } ? " --mine" : "" }
     return labs.contains { $0.hasPrefix("\(lesson)-") && exists("Sources/\($0)") } ? " --reference" : ""
   }
 
-  /// The lessons that are built from `Labs/`. The list is read at run time, because a compiler flag would force this
-  /// module to be rebuilt whenever the list changes.
+  /// The lessons that are built from the student's files in `Labs/`. The list is read at run time, because a compiler
+  /// flag would force this module to be rebuilt whenever the list changes.
   private static let studentLessons: [Int] = {
     if let studentLessons = SuiteOptions.current.mine { return studentLessons }
-    // Otherwise read them from the settings `mine` and `editing` in the manifest.
+    // Otherwise read them from the manifest: `mine` lists the lessons that the student has chosen to build from
+    // `Labs/`, and `editing` is the one that `lab edit` has selected.
     let package = try? String(contentsOf: root.appending(path: "Package.swift"), encoding: .utf8)
     let listedLessons = package?.firstMatch(of: /let mine: Set<Int> = \[(.*)\]/)?.1 ?? ""
     let isEditing = ProcessInfo.processInfo.environment["RAFTLABS_SUITES"] == nil

@@ -5,7 +5,7 @@ package struct Encoding {
 
   package init() {}
 
-  /// Appends a field, whose name is a noun phrase such as "the log time".
+  /// Appends a field, whose name is a noun phrase such as "the checksum".
   package mutating func add(_ field: String, _ value: [UInt8]) {
     fields.append((field, bytes.count..<bytes.count + value.count))
     bytes += value

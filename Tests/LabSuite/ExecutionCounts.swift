@@ -1,7 +1,7 @@
 import Foundation
 import SuiteProtocol
 
-/// A reading of the coverage counters, which count how often each branch of the code under test has run.
+/// A reading of the code coverage counters, which count how often each branch of the code under test has run.
 ///
 /// `lab` compiles the student's lessons with `-profile-generate`. In any other build there are no counters.
 package struct ExecutionCounts: Sendable {

@@ -6,10 +6,10 @@ import Synchronization
 /// A step of a simulation is an event. A step of a component test consists of the calls between two checks.
 final class ExecutionHistory: Sendable {
   private static let maxSteps = 40
-  /// The history of the component test that is running. Tests run serially whenever there are coverage counters.
+  /// The history of the component test that is running. Tests run serially whenever there are code coverage counters.
   nonisolated(unsafe) private(set) static var current: ExecutionHistory?
 
-  /// The counters at the start of the run, and at the start of each of its last steps.
+  /// The code coverage counters at the start of the run, and at the start of each of its last steps.
   private let readings = Mutex([ExecutionCounts()])
 
   /// Starts a new step, unless no code has run in the current one.

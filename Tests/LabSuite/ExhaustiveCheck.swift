@@ -12,7 +12,7 @@ package struct ExhaustiveCheck<State: Hashable> {
     let text: String
     /// Whether the call meets its preconditions. It is evaluated only for the reference solution.
     let isAllowed: (State) -> Bool
-    /// The texts that make a result unsafe if the expected result does not contain them.
+    /// Substrings that make a wrong result a safety violation, unless the expected result contains them too.
     let unsafe: [String]
     var isQuery = false
     /// Makes the call and describes its result.
@@ -32,7 +32,8 @@ package struct ExhaustiveCheck<State: Hashable> {
       calls.append(call.text)
       replay = { [replay] in
         var state = replay()
-        // The queries were right before the last call, so a query is no more suspect than that call.
+        // The failure report blames the code of the latest step most. All queries gave correct results before the last
+        // call, so a query shares a step with that call.
         if !call.isQuery { ExecutionHistory.current?.startStep() }
         _ = call.run(&state)
         return state
@@ -131,7 +132,7 @@ package struct ExhaustiveCheck<State: Hashable> {
 
   /// Returns the wrong results, shortest sequence first. No sequence continues after a wrong result.
   package func mismatches(with table: ResultTable) throws -> [Mismatch] {
-    // The start states may depend on an open hole.
+    // While a lab is unfinished, the start states may depend on an open hole.
     guard !PartialRun.hasReachedHole else { return [] }
     let (results, rows) = try table.contents(for: self)
     var queue = starts.enumerated().map { row, start in

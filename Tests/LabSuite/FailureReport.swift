@@ -3,7 +3,7 @@ import SuiteProtocol
 
 /// Debugging information from a failed run.
 struct Evidence {
-  /// A chart of the last events, or nil for a test without a simulation.
+  /// A sequence chart of the last events, or nil for a test without a simulation.
   var chart: String?
   /// The servers' final logs, if they are relevant to the failure.
   var logs = ""
@@ -15,10 +15,11 @@ struct Evidence {
   var events = 0
   /// The last events, and those that caused the violation.
   var timeline: [Diagnosis.Event] = []
+  /// Whether the run was found by an exhaustive search of schedules, not by a seed.
   var isFromSearch = false
   var canShrink = false
   var shrinking: Shrinking?
-  /// The coverage counters of the run's steps, latest first.
+  /// The code coverage counters that each of the run's steps incremented, latest first.
   var executed: [[Int]] = []
 }
 
@@ -39,7 +40,8 @@ struct FailureReport {
   /// The open holes that the runs reached.
   let holes: [String]
 
-  /// The number of failing seeds. A coverage failure counts for every seed.
+  /// The number of failing seeds. A failure of the test as a whole, such as a required event that never occurred,
+  /// counts for every seed.
   private var failingSeedCount: Int { failingSeeds.isEmpty ? seedCount : failingSeeds.count }
 
   private var category: Check.Category? {
@@ -80,6 +82,7 @@ struct FailureReport {
     diagnosis.advice = advice
     diagnosis.drawing = violation.drawing
     diagnosis.consequence = violation.category == .safety ? violation.property.consequence : nil
+    // The rule's rank among the guarantees to the cluster's users, if it is one of them.
     diagnosis.guarantee = Property.guarantees.firstIndex(of: violation.property)
     diagnosis.events = evidence.timeline
     diagnosis.logs = evidence.logs
@@ -101,7 +104,7 @@ struct FailureReport {
         .joined(separator: "\n\n")
     }
     let rule = violation.property
-    // A run that reached an open hole has not been judged, so its category is no evidence about the code.
+    // A run that reached an open hole is inconclusive, so its category is no evidence about the code.
     let explanation = holes.isEmpty ? category?.explanation : nil
     let heading = ["\(rule.name) (\(rule.section))", rule.meaning.wrapped, explanation?.wrapped ?? ""]
     var parts = [heading.filter { !$0.isEmpty }.joined(separator: "\n"), violation.explanation.wrapped]
@@ -120,6 +123,7 @@ struct FailureReport {
     }
     if evidence.chart != nil, !evidence.isFromSearch, let replayCommand {
       parts.append("Replay the run with every event (add --play to step through it):\n  \(replayCommand)")
+      // `moment` is the time of the offending event. It is nil if no single event caused the violation.
       if violation.moment == nil, SuiteOptions.current.hasSolution {
         parts.append(
           "Find the first event that the reference solution handles differently:\n  \(replayCommand) --compare")

@@ -14,6 +14,7 @@ public struct Graded: TestTrait, TestScoping {
 
   /// Whether this process has claimed each test that it has visited. The claim applies to all cases of the test.
   private static let claims = Mutex<[String: Bool]>([:])
+  /// Lets one test run at a time.
   private static let gate = TestGate()
 
   /// Runs a test case, unless another process does.
@@ -56,7 +57,7 @@ public struct Graded: TestTrait, TestScoping {
     EventStream.write(.ended(seconds: seconds), of: test.shortName)
   }
 
-  /// When `lab` repeats a test that crashed, saves the holes that it reaches next to its trace.
+  /// When `lab` repeats a test that crashed (a *post-mortem*), saves the holes that it reaches next to its trace.
   private func saveReachedHoles() {
     guard SuiteOptions.current.isPostMortem == true, let trace = SuiteOptions.current.trace else { return }
     Holes.onReach = { try? Data(Holes.reached.joined(separator: "\n").utf8).write(to: URL(filePath: trace + ".holes")) }
@@ -73,18 +74,18 @@ public struct Graded: TestTrait, TestScoping {
 }
 
 extension Trait where Self == Graded {
-  /// Marks a graded test that covers this section of the paper. Its points are in its folder's `points.txt`.
+  /// Declares a graded test that covers this section of the paper. Its points are in its folder's `points.txt`.
   public static func graded(_ section: String, file: String = #filePath) -> Graded {
     Graded(section: section, file: file)
   }
 
-  /// Marks a graded test that is worth `points` and covers this section of the paper.
+  /// Declares a graded test that is worth `points` and covers this section of the paper.
   @available(*, deprecated, message: "use graded(_:) and list the test in points.txt")
   public static func graded(_ points: Int, _ section: String) -> Graded {
     Graded(section: section, defaultPoints: points)
   }
 
-  /// Marks a test for an optional exercise. It has 0 points in `points.txt` and runs only when selected by name
+  /// Declares a test for an optional exercise. It has 0 points in `points.txt` and runs only when selected by name
   /// (`onlyByName`).
   public static func exercise(_ section: String) -> Graded { Graded(section: section, defaultPoints: 0) }
 }

@@ -2,7 +2,7 @@ import SuiteProtocol
 import Synchronization
 import Testing
 
-/// Reports failures to Swift Testing, as `lab test` would judge them.
+/// Reports failures to Swift Testing, with the same verdicts as `lab test`.
 ///
 /// An open hole's placeholder code may have caused any failure that follows it. A test case that has only such
 /// failures gets one issue, which names the holes.

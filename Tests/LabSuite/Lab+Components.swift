@@ -20,6 +20,7 @@ extension Lab {
     CodeOrigin.announce(lesson)
     CheckSite.recordCallers()
     let test = Test.current?.shortName ?? "?"
+    // `.direct` stands in for the run of a test that has no simulation.
     EventStream.write(.run(.direct), of: test)
     // Components cannot be called directly when the code under test runs in another process.
     guard !TestedCode.isRemote else { return }
@@ -37,12 +38,12 @@ extension Lab {
 
   /// Runs the checks, and returns their violation, if any, with the evidence for its report.
   private func outcome(of checks: () throws -> Void, in test: String) -> (violation: Violation?, evidence: Evidence) {
-    let history = ExecutionHistory()
+    let executionHistory = ExecutionHistory()
     let setup = SetupCheck()
     let input = InputRecorder(test: test)
     let (violation, printed) = OutputCapture.collect { () -> Violation? in
       do {
-        try history.recordingChecks {
+        try executionHistory.recordingChecks {
           try Watchdog.shared.watch(test) {
             try input.run { try setup.run { try throwingFailedExpectations(checks) } }
           }
@@ -52,7 +53,7 @@ extension Lab {
         return input.attribute(Violation(error))
       }
     }
-    let steps = violation == nil ? [] : setup.mismatch?.steps ?? history.steps
+    let steps = violation == nil ? [] : setup.mismatch?.steps ?? executionHistory.steps
     return (violation, Evidence(printed: printed, executed: steps))
   }
 }

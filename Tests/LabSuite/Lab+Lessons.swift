@@ -1,4 +1,5 @@
-// The servers of later lessons support additional playground commands.
+// The servers of later lessons support additional playground commands. The last argument of each initializer lets a
+// replayed schedule perform the same requests.
 
 import Playground
 import Schedules

@@ -2,7 +2,7 @@ import Foundation
 import Simulator
 import SuiteProtocol
 
-/// The files to which a run is traced and recorded.
+/// The files that describe a run: its trace, which is text, and its recording, which is JSON for the browser viewer.
 extension Lab {
   /// Returns a trace that writes each event to the requested file as it happens, or nil if none was requested.
   package func streamedTrace(of run: Run) -> Trace? {

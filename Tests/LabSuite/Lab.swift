@@ -25,12 +25,13 @@ public struct Lab<Server: RaftServer>: Sendable {
   package let lesson: Int
   /// The additional commands that the servers support in an interactive replay.
   private let customCommands: [Ability<Server>]
+  /// What is needed to replay and shrink schedules on these servers.
   package private(set) var schedules: ScheduleSupport<Server>
   /// Creates the cluster of a run, if the servers do not follow Raft's rules.
   private var makeCluster: ClusterFactory?
   /// Describes the clients' messages in traces and recordings.
   private var formatter = Wording()
-  /// The conventions that end a run. The reference solution is held to all of them.
+  /// The conventions whose violation ends a run. The reference solution is held to all of them.
   package private(set) var conventions = CodeOrigin.isReference ? Conventions.all : .ignored
   /// The seeds that a randomized scenario always runs. The others count up from the *seed base*, which can vary.
   private var fixedSeeds: [UInt64] = [1]
@@ -42,12 +43,14 @@ public struct Lab<Server: RaftServer>: Sendable {
   /// Whether only a safety violation fails a scenario. It then has no use for foreign input.
   package private(set) var checksOnlySafety = false
   private var allowsSingleVoterStall = false
-  /// The scope of the `Audit` in mixed runs and searches. A search without one is not audited.
+  /// The features that mixed runs and schedule searches check with an `Audit`, which follows every request from its
+  /// arrival to its outcome. If nil, a search has no audit.
   package private(set) var audit: Audit.Scope?
 
   /// Creates a cluster with the given number of servers, settings, links, seed and trace.
   package typealias ClusterFactory = @Sendable (Int, Settings, Link, UInt64, Trace?) -> CheckedCluster<Server>
 
+  /// The closure that performs the steps of a scenario.
   private typealias Script = (inout CheckedCluster<Server>) throws -> Void
 
   private var options: SuiteOptions { .current }
@@ -205,8 +208,9 @@ public struct Lab<Server: RaftServer>: Sendable {
   /// Runs a mixed scenario (see Mix.swift) once for each seed. The seed also determines the voters and the settings,
   /// and the cluster performs the additional checks of an `Audit`.
   ///
-  /// The reference solution fails the test unless each of the lesson's `RequiredPairs` occurs in some run. Other
-  /// solutions may correctly avoid some of those pairs. Set `coversPairs` to false if there are too few seeds for that.
+  /// The reference solution fails the test unless each of the lesson's `RequiredPairs` of a feature and a situation,
+  /// such as a vote in a joint configuration, occurs in some run. Other solutions may correctly avoid some of those
+  /// pairs. Set `coversPairs` to false if there are too few seeds for that.
   package func examineMix(
     servers: Int, seeds: Int, coversPairs: Bool = true, at location: SourceLocation = #_sourceLocation,
     _ script: @escaping (inout CheckedCluster<Server>) throws -> Void
@@ -250,6 +254,7 @@ public struct Lab<Server: RaftServer>: Sendable {
     }
     var runCount = 0
     var digest = Digest()
+    // A fingerprint summarizes a run, so that a repetition can be compared with it.
     var firstFingerprint = ""
     var firstOutput = ""
     var failed: [(run: Run, violation: Violation, events: Int)] = []
@@ -273,7 +278,7 @@ public struct Lab<Server: RaftServer>: Sendable {
     for run in runs where failed.count < Self.maxFailures && !failed.contains(where: \.violation.endsTest) {
       execute(run)
     }
-    // A run that ends at a convention must not hide a safety failure, later in that run or on another seed.
+    // A run that ends at a broken convention must not hide a safety failure, later in that run or on another seed.
     if !failed.isEmpty, failed.allSatisfy({ $0.violation.category == .convention }), conventions != .ignored,
       runs.contains(where: scenario.isUnsafeWithoutConventions)
     {
@@ -335,6 +340,7 @@ public struct Lab<Server: RaftServer>: Sendable {
     let (reportedScenario, expected) = shrunk ?? (scenario, original)
     let recording = recordingFile(for: scenario.test + (shrunk == nil ? "" : "-short"), run)
     var (violation, evidence) = reportedScenario.replay(run, expected, recordedIn: recording)
+    // Only a violation that a single event caused has a `moment`, the time of that event.
     evidence.canShrink = isRandom && violation.moment != nil && Holes.reached.isEmpty
     return (violation, evidence)
   }
@@ -368,7 +374,7 @@ public struct Lab<Server: RaftServer>: Sendable {
     if !printed.isEmpty { EventStream.write(.printed(printed), of: test) }
   }
 
-  // MARK: Judging
+  // MARK: Verdicts
 
   /// A test that reached an unfilled hole cannot pass, even if it found no violation.
   var openHoleViolation: Violation? {

@@ -88,6 +88,8 @@ extension CheckedCluster where Server: Reconfigurable {
   /// The current leader's configuration, or nil if there is no leader.
   package var leaderConfiguration: Configuration? { leader.flatMap { status($0)?.configuration } }
 
+  /// The servers that have accepted a change or transfer and not yet reported its outcome. The audit tracks every
+  /// request.
   private var serversWithPendingOutcome: ServerSet {
     ServerSet(servers.filter { audit?.hasPendingOutcome($0) == true })
   }
@@ -143,5 +145,6 @@ extension CheckedCluster where Server: Service {
   }
 }
 
-/// How long a healed cluster may take to finish its work. Tiny limits can make catching up very slow.
+/// How long a healed cluster may take to finish its work. Tiny batches and snapshot chunks can make catching up very
+/// slow.
 private let completionTimeout = Duration.seconds(20)

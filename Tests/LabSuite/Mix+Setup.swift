@@ -11,6 +11,7 @@ struct MixSetup {
   let voters: ServerSet
   let settings: Settings
 
+  /// - Parameter scope: the optional features that the lesson's servers have.
   init(servers: Int, scope: Audit.Scope, seed: UInt64) {
     // The simulation's generator starts from the same seed, so use a different sequence.
     var random = Random(seed: ~seed)

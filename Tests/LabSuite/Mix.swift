@@ -19,8 +19,8 @@ extension CheckedCluster where Server: Reconfigurable {
   /// Runs the cluster under random faults and `actions`.
   ///
   /// Most bugs that involve two features need the second to occur during the few milliseconds in which the first is
-  /// under way. Actions at random times rarely do, so many actions instead follow a transition immediately, and are
-  /// aimed at the server where it happened.
+  /// under way. Actions at random times rarely do, so many actions instead immediately follow a change of a server's
+  /// role, configuration or snapshot (a *major transition*), and are aimed at that server.
   package mutating func run(for duration: Duration, mixing actions: [Action<Server>]) throws {
     let end = now + duration
     var faults = simulation.world.drawFaults()
@@ -28,13 +28,14 @@ extension CheckedCluster where Server: Reconfigurable {
     faults.loss /= 2
     faults.delay /= 2
     // Leases require the clock drift to stay within the 10 % that the settings allow. A paused leader may correctly use
-    // its lease for a read that arrived during the pause, but the audit cannot tell when that was.
+    // its lease for a read that arrived during the pause, but the checks cannot tell when that was.
     if simulation.settings.reads.mode == .lease { faults.disturbances.removeAll { $0 == .wrongClock || $0 == .pause } }
     for id in servers { randomizeMachine(of: id) }
     world { $0.setLinks(faults) }
 
     let enabledActions = actions + Action.faults(faults).filter { _ in chance(0.7) } + [.repair]
     let choices = enabledActions.flatMap { Array(repeating: $0, count: $0.weight) }
+    // While a filter is set, all messages that match it are dropped.
     let usesFilters = chance(0.7)
     var filter: MessageFilter?
     while now < end {
@@ -113,7 +114,7 @@ extension Action where Server: Reconfigurable {
       },
       Action(weight: 1) { cluster, id in cluster.isolate(id) },
       Action(weight: 1) { cluster, id in
-        for victim in cluster.chance(0.2) ? cluster.servers : [id] { try cluster.restart(victim) }
+        for server in cluster.chance(0.2) ? cluster.servers : [id] { try cluster.restart(server) }
       },
       Action(weight: 1) { cluster, id in
         let effectCount = cluster.randomNumber(in: 0...8)

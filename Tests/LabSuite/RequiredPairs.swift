@@ -1,11 +1,13 @@
 import AuditRules
 import Checkers
 
-/// The pairs of feature and situation that a lesson's mixed runs must produce with the reference solution.
+/// The pairs of feature and situation that a lesson's mixed runs must produce with the reference solution. A feature is
+/// something that a server does, and a situation is its state at that time.
 ///
 /// A pair is listed unless it is impossible, such as accepting a change in a joint configuration, or occurs in less
 /// than about one run in twenty, such as granting a vote as a learner. Scripted tests cover those that matter.
 struct RequiredPairs {
+  /// The optional capabilities of the lesson's servers.
   let scope: Audit.Scope
 
   /// Returns a violation that names a missing pair, or nil if all have occurred.
@@ -26,10 +28,11 @@ struct RequiredPairs {
 extension Feature {
   fileprivate func isAvailable(in scope: Audit.Scope) -> Bool {
     switch self {
+    // `.victory` is winning an election, `.change` is a membership change, and `.expiry` is an expired session.
     case .vote, .victory, .commit, .restart, .compaction, .installation, .changeRequest, .change: true
     case .result, .redirect, .busy, .retryAfterBusy, .duplicate, .expiry: scope.contains(.service)
     case .preVote, .quorumLoss, .transferRequest, .timeoutNow: scope.contains(.availability)
-    // A service turns a postponement into "busy".
+    // A postponement means that a leader cannot accept a command yet. A service answers "busy" instead.
     case .postponement: scope.contains(.availability) && !scope.contains(.service)
     case .read, .confirmedRead, .leaseRead, .forwardedRead, .staleRead, .readIndexRequest, .leaseReadIndex:
       scope.contains(.reads)

@@ -28,7 +28,7 @@ struct RunPlayer<Server: RaftServer> {
   /// Whether the user has switched from the full-screen player to typed commands.
   private(set) var isFinished = false
 
-  /// Creates a player positioned before the last event of a failing run, or after the first event of a passing run.
+  /// Creates a player that is paused before the last event of a failing run, or after the first event of a passing run.
   init(
     _ scenario: Scenario<Server>, _ run: Run, customCommands: [Ability<Server>],
     advice: @escaping (Violation) -> String = \.advice
@@ -47,10 +47,10 @@ struct RunPlayer<Server: RaftServer> {
   var cluster: CheckedCluster<Server> { playground.cluster }
 
   /// The number of events so far.
-  private var position: Int { cluster.coverage.events }
+  private var eventCount: Int { cluster.coverage.events }
 
   /// Whether playback has reached the end of the test's run.
-  private var isAtEnd: Bool { !isManual && position >= totalEvents }
+  private var isAtEnd: Bool { !isManual && eventCount >= totalEvents }
 
   /// The violation in the current state, if any.
   private var currentViolation: Violation? { isAtEnd ? violation : playground.violation }
@@ -69,8 +69,9 @@ struct RunPlayer<Server: RaftServer> {
     }
     let shownRecords = cluster.trace?.records.count ?? 0
     if words.isEmpty, !isManual, !isAtEnd {
-      seek(to: position + 1)
+      seek(to: eventCount + 1)
     } else if currentViolation?.moment != nil {
+      // A violation has a `moment` if a particular event caused it.
       return
         "The run cannot continue after a rule violation. Go back first, for example with `to "
         + "\(max(1, totalEvents - 1))`."
@@ -110,11 +111,11 @@ struct RunPlayer<Server: RaftServer> {
     return ([chart, servers] + (violationText ?? [])).joined(separator: "\n\n")
   }
 
-  /// The input prompt, which shows the current position in the run.
-  var prompt: String { positionText + "> " }
+  /// The input prompt, which shows how far the run has progressed.
+  var prompt: String { progressText + "> " }
 
-  private var positionText: String {
-    "\(cluster.now) ms, \(isManual ? "manual control" : "event \(position) of \(totalEvents)")"
+  private var progressText: String {
+    "\(cluster.now) ms, \(isManual ? "manual control" : "event \(eventCount) of \(totalEvents)")"
   }
 
   /// The help text and the current state.
@@ -183,6 +184,7 @@ extension RunPlayer: Playable {
     switch key {
     case .step: executeQuietly("")
     case .back: seek(to: isManual ? branchPoint : max(1, branchPoint - 1))
+    // This key skips a scene in the demo. Here it jumps to the end of the run, or from there to the start.
     case .nextScene: seek(to: isAtEnd ? 1 : totalEvents)
     case .server(let number): executeQuietly("\(number)")
     case .partition: executeQuietly("c")
@@ -201,7 +203,7 @@ extension RunPlayer: Playable {
   /// Lays out the screen from top to bottom: the servers, the latest events, any violation, and the key bindings.
   func render(at pace: Pace, in size: Size) -> [Line] {
     func lines(_ text: String) -> [Line] { text.split(separator: "\n").map { Line(String($0)) } }
-    let title = Line(" \(scenario.test): \(positionText), \(pace.isPaused ? "paused" : "speed \(pace.speed)")", .bold)
+    let title = Line(" \(scenario.test): \(progressText), \(pace.isPaused ? "paused" : "speed \(pace.speed)")", .bold)
     let top = [title] + ServerTable(of: cluster, columns: size.columns).lines + [Line()]
     let violationLines = currentViolation.map { [Line(), Line($0.title, .bad)] + lines($0.explanation.wrapped) } ?? []
     let bottom = violationLines + keys(at: pace)

@@ -22,6 +22,8 @@ extension Scenario {
   func shrunk(
     _ run: Run, _ violation: Violation, _ support: ScheduleSupport<Server>, isUsable: @escaping () -> Bool = { true }
   ) -> (Scenario, Violation)? {
+    // `moment` is the time of the offending event. A violation without one, such as a missed deadline, cannot be
+    // shrunk.
     guard let moment = violation.moment else { return nil }
     var support = support
     if violation.property != .linearizability { support.checkHistory = nil }

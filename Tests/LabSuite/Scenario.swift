@@ -11,6 +11,7 @@ struct Scenario<Server: RaftServer> {
   let absent: ServerSet
   /// Creates the cluster for a run, with all servers down.
   let makeCluster: (Run, Trace?) -> CheckedCluster<Server>
+  /// The scenario's steps.
   let script: (inout CheckedCluster<Server>) throws -> Void
   /// Set if the scenario is the shrunk version of another one.
   var shrinking: Shrinking?
@@ -37,7 +38,7 @@ struct Scenario<Server: RaftServer> {
     return OutputCapture.collect { executeWithWatchdog(run, trace: trace, isRepetition: isRepetition) }
   }
 
-  /// Returns whether a run is unsafe or crashes if it continues past all conventions.
+  /// Returns whether a run is unsafe or crashes when no convention is enforced.
   func isUnsafeWithoutConventions(_ run: Run) -> Bool {
     enforcing(.ignored).execute(run, trace: nil).result.violation?.capsMark == true
   }
@@ -80,17 +81,18 @@ struct Scenario<Server: RaftServer> {
     guard !violation.exceededLimit, violation.property != .determinism else { return (violation, Evidence()) }
     var trace = Trace(servers: run.servers)
     trace.recording = file.flatMap { Recording(of: run, to: $0) }
-    let history = ExecutionHistory()
+    let executionHistory = ExecutionHistory()
     trace.observer = { activity in
-      if activity?.isEvent == true { history.startStep() }
+      if activity?.isEvent == true { executionHistory.startStep() }
       return OutputCapture.takeLines()
     }
     let ((cluster, repeatedViolation), printed) = execute(run, trace: trace, isRepetition: true)
     // A test that creates its own servers leaves the cluster's trace empty.
     let recordedTrace = cluster.trace.flatMap { $0.records.isEmpty ? nil : $0 }
+    // The sequence chart ends at `moment`, the time of the offending event.
     let chart = recordedTrace?.chart(last: 24, until: violation.moment, columns: SuiteOptions.current.columns)
     var evidence = Evidence(chart: chart, printed: printed, recording: file, events: cluster.coverage.events)
-    evidence.executed = history.steps
+    evidence.executed = executionHistory.steps
     evidence.timeline = recordedTrace?.events(endingIn: violation, isShrunk: shrinking != nil) ?? []
     evidence.shrinking = shrinking
     if violation.property.isAboutLogs { evidence.logs = cluster.logs }
@@ -116,7 +118,8 @@ struct Scenario<Server: RaftServer> {
 }
 
 extension ReplicaObserver {
-  /// An observer whose calls count neither as reaching a hole, nor as code that the run executed.
+  /// Lets a trace read the servers' state machines. Its calls count neither as reaching a hole, nor toward code
+  /// coverage.
   fileprivate static let withoutCoverage = ReplicaObserver { serialize in
     let counts = ExecutionCounts()
     defer { counts.restore() }

@@ -8,6 +8,7 @@ extension Scenarios {
   /// A duplicated vote counts once.
   package func duplicatedVote() {
     lab.examine(servers: 5, covering: .duplicateMessage) { cluster in
+      // `campaign` makes a server start an election, and `intercept` takes a message off the network.
       try cluster.campaign(1)
       try cluster.deliver(.requestVote, from: 1, to: 2)
       let reply = try cluster.intercept(.requestVoteReply, from: 2, to: 1)

@@ -10,11 +10,12 @@ package struct Scenarios<Server: RaftServer>: Sendable {
   package init(_ lab: Lab<Server>) { self.lab = lab }
 }
 
-/// Runs a script for its safety checks alone. Another design may be unable to follow it, which ends the script but is
-/// no failure. The reference solution must reach the end, so that the script cannot become vacuous unnoticed.
-package func ignoringUnlessUnsafe(_ script: () throws -> Void) throws {
+/// Runs a scenario for its safety checks alone. Another design may be unable to follow it, which ends the scenario but
+/// is no failure. The reference solution must reach the end, so that the scenario cannot silently stop testing
+/// anything.
+package func ignoringUnlessUnsafe(_ scenario: () throws -> Void) throws {
   do {
-    try script()
+    try scenario()
   } catch {
     if CodeOrigin.isReference || Violation(error).category == .safety { throw error }
   }

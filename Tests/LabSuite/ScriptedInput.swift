@@ -4,8 +4,9 @@ import Synchronization
 
 /// Input that a test wrote in place of a peer, a client or the host.
 ///
-/// A student's server only ever talks to that student's other servers. Input is *foreign* if they may never produce it.
-/// Whatever follows foreign input is no evidence against such a cluster, so every failure counts as a convention.
+/// A student's server only ever exchanges messages with that student's other servers. Input is *foreign* if they may
+/// never produce it. Whatever follows foreign input is no evidence against such a cluster, so every failure counts as a
+/// convention.
 struct ScriptedInput: Sendable {
   /// What the test wrote, for the student's failure report.
   let explanation: String

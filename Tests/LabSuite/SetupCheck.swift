@@ -1,7 +1,7 @@
 import Checkers
 import Synchronization
 
-/// Checks that the code under test has reached a state that a component test's later messages take for granted.
+/// Checks that the code under test has reached a state that a component test's later failure messages take for granted.
 ///
 /// It never changes whether a student's test passes. If the test fails afterward, the report has this explanation
 /// instead of one that describes a state that never existed.
@@ -12,7 +12,7 @@ package func checkSetup(
   guard let setup = SetupCheck.current, setup.mismatch == nil else { return }
   let counts = ExecutionCounts()
   let text = holds() ? nil : explanation()
-  // Reading the state is not evidence against the getters.
+  // Discard the code coverage of this check, so that the getters that it called do not become suspects.
   counts.restore()
   guard let text else { return }
   let violation = Violation(.progress(.expectation), text, file: file, line: line)
@@ -23,7 +23,7 @@ package func checkSetup(
 final class SetupCheck: Sendable {
   @TaskLocal fileprivate static var current: SetupCheck?
 
-  /// The failed check, and the coverage of the steps that led to it.
+  /// The failed check, and the code coverage of the steps that led to it.
   typealias Mismatch = (violation: Violation, steps: [[Int]])
 
   fileprivate let firstMismatch = Mutex<Mismatch?>(nil)

@@ -1,7 +1,8 @@
 import SuiteProtocol
 
 extension SuiteOptions {
-  /// The runs of a test that takes `count` seeds by default. A test with one seed is a script, and always uses seed 1.
+  /// The runs of a test that takes `count` seeds by default. A test with one seed is fully scripted, and always uses
+  /// seed 1.
   func runs(servers: Int, seeds count: Int, fixedSeeds: [UInt64] = []) -> [Run] {
     if let onlyRun { return onlyRun.servers == servers ? [onlyRun] : [] }
     guard count > 1 else { return [Run(servers: servers, seed: 1)] }

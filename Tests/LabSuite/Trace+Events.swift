@@ -9,8 +9,10 @@ extension Trace {
 
   /// Describes the events that end in a violation, and marks those that caused it.
   ///
-  /// Idle heartbeats are omitted from an original run. A shrunk run has none, but omits its many lost messages.
+  /// Heartbeats that change nothing (*idle* lines) are omitted from an original run. A shrunk run has none, but omits
+  /// its many lost messages.
   func events(endingIn violation: Violation, isShrunk: Bool) -> [Diagnosis.Event] {
+    // `moment` is the time of the offending event, if there is one.
     let allLines = timeline(until: violation.moment)
     let offendingRecord = violation.moment == nil ? nil : allLines.last(where: \.isEvent)?.records.lowerBound
     let causes = offendingRecord.map { violation.causes(in: self, of: $0) } ?? []

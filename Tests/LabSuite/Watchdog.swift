@@ -17,9 +17,11 @@ package final class Watchdog: Sendable {
     /// The thread that runs the test.
     let thread = pthread_self()
     let threadID = ThreadStatus.currentID
+    /// The time that this thread has used, without any time that it spent waiting for a CPU.
     var clock = ThreadClock()
 
-    /// Remote code has its own, shorter limit and can be stopped without terminating this process.
+    /// In the grader, the code under test is *remote*, in another process. It has its own, shorter limit and can be
+    /// stopped without terminating this process.
     var isOverdue: Bool { clock.elapsed > .seconds(seconds * (TestedCode.isRemote ? 3 : 1)) }
   }
 
@@ -81,6 +83,7 @@ package final class Watchdog: Sendable {
 
   private func stop(_ watch: Watch, _ kind: Termination.Kind, _ reason: String) -> Never {
     if ExecutionCounts.areAvailable, kind != .exited {
+      // The code coverage counters that are still increasing show where the code is looping.
       let counts = ExecutionCounts()
       usleep(100_000)
       EventStream.write(.spinning(counts.increased), of: watch.test)

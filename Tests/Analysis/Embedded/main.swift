@@ -9,7 +9,7 @@ import Simulator
   import Glibc
 #endif
 
-// Runs seeds natively, and prints the seed, the digest and some statistics for each run.
+// Runs seeds natively, and prints the seed, the digest (a hash of all events) and some statistics for each run.
 //
 //   embedded SERVERS MILLISECONDS SEED…
 //

@@ -6,7 +6,8 @@ import Testing
 
 @testable import history
 
-/// Tests the command that checks Jepsen history files for linearizability.
+/// Tests the command that checks Jepsen history files for linearizability. EDN is Clojure's data notation, and
+/// `--whole` checks all keys together instead of one at a time.
 @Suite("The history command", .deadline)
 struct CommandTests {
   private let linearizableLog = "INFO  jepsen.util - 0\t:invoke\t:read\tnil\nINFO  jepsen.util - 0\t:ok\t:read\tnil\n"
@@ -50,8 +51,8 @@ struct CommandTests {
     }
   }
 
-  @Test("a Jepsen run folder expands to its most precise history file")
-  func findsHistoryOfRun() throws {
+  @Test("a Jepsen test's output folder expands to its most precise history file")
+  func findsHistoryInOutputFolder() throws {
     let names = ["history.edn", "history.txt", "jepsen.log"]
     for skipped in names.indices {
       let files = (names[skipped...] + ["results.edn", "rate.png"]).map { ($0, "") }
@@ -148,7 +149,7 @@ struct CommandTests {
     }
   }
 
-  @Test("--page creates the folder and writes one page per violation")
+  @Test("--page creates the folder and writes one web page per violation")
   func writesPages() throws {
     try withFolder(of: ["good": linearizableLog, "bad.log": violatingLog]) { folder in
       let result = run([folder, "--page", folder + "/pages/here"])
@@ -161,7 +162,7 @@ struct CommandTests {
     }
   }
 
-  @Test("files with the same name get distinct page names")
+  @Test("files with the same name get distinct web page names")
   func namesPages() {
     let names = Report.pageNames(for: ["a/x.log", "b/x.log", "x-2.txt", "run.1.log", "y"])
     #expect(names == ["x.html", "x-2.html", "x-2-2.html", "run.1.html", "y.html"])

@@ -2,8 +2,8 @@ import Testing
 
 @testable import history
 
-/// The formats in which Jepsen, Knossos and Maelstrom write a history. The first four are EDN, Clojure's data notation.
-/// `columns` is Jepsen's history.txt, and the rest are log files.
+/// The formats in which Jepsen and its tools Knossos and Maelstrom write a history. The first four are EDN, Clojure's
+/// data notation. `columns` is Jepsen's history.txt, and the rest are log files.
 enum Format: CaseIterable {
   case maps, vector, prettyList, records, columns, oldLog, maelstromLog, fileLog, consoleLog
 

@@ -5,7 +5,8 @@ import Testing
 @testable import history
 
 /// Tests the parsers for Jepsen's history files: EDN (Clojure's data notation), history.txt and logs. The tests write
-/// an event as "PROCESS TYPE FUNCTION VALUE | ERROR". The nemesis is Jepsen's fault injector.
+/// an event as "PROCESS TYPE FUNCTION VALUE | ERROR". The nemesis is Jepsen's fault injector. `operation` returns an
+/// invocation and its completion, which is `:info` if the outcome is unknown.
 @Suite("History formats", .deadline)
 struct FormatTests {
   /// A write times out and takes effect later, during a partition. A swap then replaces its value with 3.
@@ -33,6 +34,7 @@ struct FormatTests {
           + ["1 :invoke :read [\(key) nil]", "1 :ok :read [\(key) \(value)]"])
     }
     #expect(try checkHistory(text(reading: 2)).verdict == .linearizable)
+    // `--whole` checks all keys together instead of one at a time.
     #expect(try checkHistory(text(reading: 2), "--whole").verdict == .linearizable)
     #expect(try checkHistory(text(reading: 3), "--whole").verdict == .notLinearizable)
     let explanation = try #require(try checkHistory(text(reading: 3)).violation?.explanation)
@@ -77,7 +79,7 @@ struct FormatTests {
     var testDescription: String { "entry \(number)" }
   }
 
-  @Test("other loggers, stack traces and the analysis are skipped", arguments: Format.logs)
+  @Test("other loggers, stack traces and Jepsen's own analysis are skipped", arguments: Format.logs)
   func skipsLogLines(format: Format) throws {
     let noise = """
       INFO [2026-01-05 10:00:00,001] jepsen node n1 - maelstrom.db Setting up n1

@@ -3,10 +3,12 @@ import Testing
 
 @testable import history
 
-/// Tests the errors for malformed Jepsen histories. The tests write an event as "PROCESS TYPE FUNCTION VALUE".
+/// Tests the errors for malformed Jepsen histories. The tests write an event as "PROCESS TYPE FUNCTION VALUE", and
+/// `operation` returns an invocation and its completion. The type `:info` means that the outcome is unknown, and the
+/// nemesis is Jepsen's fault injector.
 @Suite("Invalid history files", .deadline)
 struct InvalidFileTests {
-  /// The fields of a put's invocation in EDN, without its `:value`.
+  /// The fields of a put's invocation in EDN (Clojure's data notation), without its `:value`.
   private static let putFields = ":process 0 :type :invoke :f :put :key \"x\""
 
   /// The last event of each history is the wrong one.
@@ -101,7 +103,7 @@ struct InvalidFileTests {
     }
   }
 
-  @Test("a log that contains several runs is rejected")
+  @Test("a log file that contains several Jepsen runs is rejected")
   func rejectsSecondRun() throws {
     let run = "INFO  jepsen.core - Running test:\n" + Format.oldLog.text(operation("write", "1"))
     #expect(try parseError(of: run + run).message.contains("second run, from line 4"))

@@ -22,7 +22,7 @@ private struct ParsedOperation<Model: SequentialModel>: Equatable {
 
 @Suite("Key-value histories", .deadline)
 struct KeyValueTests {
-  /// Parses a Jepsen history, given the contents of one EDN map for each event.
+  /// Parses a Jepsen history, given the contents of one map in EDN (Clojure's data notation) for each event.
   private func parse(_ lines: String...) throws -> History<KeyValueModel> {
     let text = lines.map { "{\($0)}\n" }.joined()
     guard case .keyValue(let history) = try RecordedHistory(Array(text.utf8)).workload else {

@@ -38,7 +38,8 @@ struct RecordingTests {
     for file in try Files.named(by: ["\(folder)/\(subfolder)"]) { try expect(verdict, of: file, with: [[]]) }
   }
 
-  /// Expects the same verdict with each list of command-line flags.
+  /// Expects the same verdict with each list of command-line flags. `--whole` checks all keys together, and
+  /// `--strict-cas` treats a failed compare-and-swap as proof that the register held another value.
   private func expect(_ verdict: String, of file: String, with flagSets: [[String]]) throws {
     let history = try Files.history(in: file)
     for flags in flagSets {

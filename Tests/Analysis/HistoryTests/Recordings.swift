@@ -1,7 +1,8 @@
 import Foundation
 
-/// Histories recorded from real systems, such as Porcupine's test data. They are not part of the project:
-/// `RAFTLABS_HISTORIES` names their folder, in which each line of `verdicts.txt` has a relative path and a verdict.
+/// Histories recorded from real systems, such as the test data of the linearizability checker Porcupine. They are not
+/// part of the project: `RAFTLABS_HISTORIES` names their folder, in which each line of `verdicts.txt` has a relative
+/// path and a verdict.
 enum Recordings {
   static let folder = ProcessInfo.processInfo.environment["RAFTLABS_HISTORIES"]
 
@@ -12,7 +13,7 @@ enum Recordings {
     }
   }
 
-  /// Knossos's test data, which is sorted into `knossos/good` and `knossos/bad`.
+  /// The test data of Jepsen's checker Knossos, which is sorted into `knossos/good` and `knossos/bad`.
   static var knossos: String? {
     folder.map { "\($0)/knossos" }.flatMap { FileManager.default.fileExists(atPath: $0) ? $0 : nil }
   }

@@ -18,11 +18,12 @@ import Vocabulary
 /// The same seed gives the same run on every machine and in every build. `digest` is a hash of every event, so it
 /// reveals any difference between two builds.
 public struct SeededRun: Sendable {
-  /// The cluster and its clients, for a host that shows the run.
+  /// The cluster and its clients, for a program that shows the run.
   public private(set) var simulation: Simulation<KeyValueServer>
   private var faults = FaultMix()
   private var nextAction = Instant.start
   private var actionCount = 0
+  /// The hash of the events that have been removed from the trace.
   private var foldedDigest = Digest()
   private let emptyTrace: Trace?
 
@@ -67,7 +68,7 @@ public struct SeededRun: Sendable {
 
   // MARK: Actions
 
-  /// Injects a fault or, every sixteenth time, heals the cluster and draws a new fault mix.
+  /// Injects a fault or, every sixteenth time, heals the cluster and picks new random kinds and rates of faults.
   /// Then a client may call the service, and an administrator may request a membership change.
   private mutating func performNextAction() {
     if actionCount % 16 == 0 {

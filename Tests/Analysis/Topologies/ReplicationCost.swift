@@ -62,7 +62,7 @@ extension Simulation where Server: ReplicatedLog {
   fileprivate mutating func commit(_ command: [UInt8], by leader: ServerID) {
     guard case .accepted(let position)? = propose(command, to: leader)?.answer else { return }
     let end = world.now + .seconds(10)
-    while let view = status(leader), view.commitIndex < position.index, step(until: end) != nil {}
+    while let leaderStatus = status(leader), leaderStatus.commitIndex < position.index, step(until: end) != nil {}
   }
 
   fileprivate func bytesSent(by id: ServerID) -> Int {

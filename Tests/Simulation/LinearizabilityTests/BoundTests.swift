@@ -4,7 +4,7 @@ import Testing
 
 @Suite("Linearizability: bounds", .deadline)
 struct BoundTests {
-  /// Concurrent appends to x, followed by a get.
+  /// Concurrent appends to x, followed by a get. `.call` is a client's invocation, and `.end` is its response.
   private func concurrentAppends(_ count: Int, reading value: String) -> History<KeyValueModel> {
     let calls = (1...count).map { Event<KeyValueModel>.call($0, .append("x", "\($0);")) }
     let ends = (1...count).map { Event<KeyValueModel>.end($0, .done) }

@@ -1,7 +1,7 @@
 import Linearizability
 
-/// A counter. Its outputs constrain the order of operations strongly, and it does not implement look-ahead
-/// (`canReach`).
+/// A counter. Its outputs constrain the order of operations strongly, and it does not implement `canReach`, with which
+/// the checker prunes its search.
 struct CounterModel: SequentialModel {
   enum Input: Hashable, Sendable {
     case increment, read
@@ -9,6 +9,7 @@ struct CounterModel: SequentialModel {
 
   var initial: Int { 0 }
 
+  /// The output of an operation, which is also the next state.
   func answer(to input: Input, in state: Int) -> Int { input == .increment ? state + 1 : state }
 
   func state(after input: Input, answering output: Int?, in state: Int) -> Int? {
@@ -18,6 +19,7 @@ struct CounterModel: SequentialModel {
 
   func isRead(_ input: Input, answering output: Int?) -> Bool { input == .read }
 
+  /// All operations are checked together, because none is independent of the others.
   func partition(of input: Input) -> Int { 0 }
 
   func describe(_ input: Input, answering output: Int?) -> String { "\(input) → \(output.map { "\($0)" } ?? "?")" }

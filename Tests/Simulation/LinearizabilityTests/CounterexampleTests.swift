@@ -5,7 +5,9 @@ import Testing
 
 /// A counterexample is a prefix of a history that is not linearizable. It ends at the logical time `moment` with the
 /// response of operation `responding`. `order` is the longest valid order that the search found, and `stuck` is the
-/// operation that cannot follow it.
+/// operation that cannot follow it. `attempts` are the operations that the search tried at that point.
+///
+/// In the histories, `.call` is a client's invocation and `.end` its response. After `.lose`, it never gets a response.
 @Suite("Linearizability: counterexamples", .deadline)
 struct CounterexampleTests {
   private func findCounterexample(_ events: [Event<RegisterModel>]) throws -> Counterexample<RegisterModel> {
@@ -124,12 +126,13 @@ struct CounterexampleTests {
   }
 
   @Test("a counterexample lists every invocation and every response")
-  func listsMoments() throws {
+  func listsEvents() throws {
     let counterexample = try findCounterexample(about: "x", client: 1)
-    let moments = counterexample.moments()
-    #expect(moments.count { !$0.isResponse } == counterexample.operations.count)
-    #expect(moments.count { $0.isResponse } == counterexample.operations.count { $0.response != nil })
-    #expect(moments.last?.words == "get x → \"never written x\"")
+    // Each element is an invocation or a response, and `words` is its description.
+    let events = counterexample.moments()
+    #expect(events.count { !$0.isResponse } == counterexample.operations.count)
+    #expect(events.count { $0.isResponse } == counterexample.operations.count { $0.response != nil })
+    #expect(events.last?.words == "get x → \"never written x\"")
     #expect(counterexample.moments(last: 5).count { !$0.isResponse } == 5)
   }
 }

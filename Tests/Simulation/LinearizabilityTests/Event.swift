@@ -1,6 +1,6 @@
 import Linearizability
 
-/// An event of a hand-written history. A script is a list of events, and the `Int` in each is the client's number.
+/// An event of a hand-written history. The `Int` in each case is the client's number.
 enum Event<Model: SequentialModel>: Sendable {
   /// A client invokes an operation.
   case call(Int, Model.Input)

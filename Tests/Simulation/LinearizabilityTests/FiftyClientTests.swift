@@ -36,8 +36,8 @@ struct FiftyClientTests {
   }
 
   @Test(
-    "a history with lost operations is checked within the default bounds", arguments: seeds)
-  func acceptsLost(seed: UInt64) {
+    "a history with unanswered operations is checked within the default bounds", arguments: seeds)
+  func acceptsUnanswered(seed: UInt64) {
     let checker = LinearizabilityChecker(model)
     #expect(checker.isLinearizable(history(of: 2000, seed: seed, losing: 0.005)) == true)
   }
@@ -67,6 +67,7 @@ struct FiftyClientTests {
     let (history, moment) = try injectStaleRead(history(of: 2000, seed: seed))
     let counterexample = try #require(
       LinearizabilityChecker(model, bounds: Bounds(steps: 200_000)).counterexample(in: history))
+    // A counterexample is a prefix of the history, and its `moment` is the logical time at which it ends.
     #expect(counterexample.moment <= moment)
     #expect(!counterexample.isShortest || counterexample.moment == moment)
   }

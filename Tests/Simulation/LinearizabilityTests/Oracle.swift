@@ -26,10 +26,10 @@ struct Oracle<Model: SequentialModel> {
   private func isLinearizable(
     _ remaining: ArraySlice<TimedOperations<Model>.Operation>, after state: Model.State
   ) -> Bool {
-    guard let deadline = remaining.map(\.end).min(), deadline < .max else { return true }
+    guard let firstResponseTime = remaining.map(\.end).min(), firstResponseTime < .max else { return true }
     return remaining.indices.contains { index in
       // An operation that is invoked after another has responded cannot precede it.
-      guard remaining[index].call < deadline,
+      guard remaining[index].call < firstResponseTime,
         let next = model.state(after: remaining[index].input, answering: remaining[index].output, in: state)
       else { return false }
       return isLinearizable(remaining[..<index] + remaining[(index + 1)...], after: next)
@@ -37,8 +37,8 @@ struct Oracle<Model: SequentialModel> {
   }
 }
 
-/// The operations of a script with the times of their invocations and responses, counted as a history counts them.
-/// Withdrawn operations are left out.
+/// The operations in a list of events, with the times of their invocations and responses, counted as a history counts
+/// them. Withdrawn operations, which end without an output and have no effect, are left out.
 struct TimedOperations<Model: SequentialModel> {
   struct Operation {
     let input: Model.Input

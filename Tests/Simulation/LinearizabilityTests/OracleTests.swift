@@ -8,9 +8,9 @@ import Testing
 /// time at which the shortest non-linearizable prefix ends.
 @Suite("Linearizability: comparison with a brute-force oracle", .deadline)
 struct OracleTests {
-  private func registerScripts(seed: UInt64) -> ScriptGenerator<RegisterModel> {
+  private func registerHistories(seed: UInt64) -> HistoryGenerator<RegisterModel> {
     let model = RegisterModel()
-    return ScriptGenerator(
+    return HistoryGenerator(
       model: model, random: Random(seed: seed),
       randomInput: { random in
         switch random.below(4) {
@@ -28,9 +28,9 @@ struct OracleTests {
       })
   }
 
-  private func storeScripts(seed: UInt64) -> ScriptGenerator<KeyValueModel> {
+  private func storeHistories(seed: UInt64) -> HistoryGenerator<KeyValueModel> {
     let model = KeyValueModel()
-    return ScriptGenerator(
+    return HistoryGenerator(
       model: model, random: Random(seed: seed),
       randomInput: { random in
         let key = random.chance(0.6) ? "x" : "y"
@@ -52,15 +52,15 @@ struct OracleTests {
       })
   }
 
-  private func counterScripts(seed: UInt64) -> ScriptGenerator<CounterModel> {
+  private func counterHistories(seed: UInt64) -> HistoryGenerator<CounterModel> {
     let model = CounterModel()
-    return ScriptGenerator(
+    return HistoryGenerator(
       model: model, random: Random(seed: seed), randomInput: { $0.chance(0.7) ? .increment : .read },
       answer: { model.answer(to: $0, in: $1) }, randomOutput: { Int($1.below(4)) })
   }
 
   /// Returns one checker that enables look-ahead pruning after the default number of steps, and one that uses it from
-  /// the start. `isSplitting` makes them search each partition separately.
+  /// the start. `isSplitting` makes them search each partition, such as one key's operations, separately.
   private func checkers<Model: SequentialModel>(
     of model: Model, isSplitting: Bool = true
   ) -> [LinearizabilityChecker<Model>] {
@@ -72,12 +72,12 @@ struct OracleTests {
 
   @Test("the verdict and shortest prefix match the oracle for registers", arguments: [4, 5, 6, 7])
   func agreesOnRegisters(operations: Int) {
-    var generator = registerScripts(seed: UInt64(operations))
+    var generator = registerHistories(seed: UInt64(operations))
     let oracle = Oracle(model: RegisterModel())
     let checkers = checkers(of: RegisterModel())
     var violations = 0
     for number in 0..<400 {
-      let events = generator.script(operations: operations)
+      let events = generator.events(operations: operations)
       let moment = oracle.firstViolationTime(in: events)
       for checker in checkers {
         let counterexample = checker.counterexample(in: History(events))
@@ -92,11 +92,11 @@ struct OracleTests {
 
   @Test("the verdict and shortest prefix match the oracle for counters")
   func agreesOnCounters() {
-    var generator = counterScripts(seed: 1)
+    var generator = counterHistories(seed: 1)
     let oracle = Oracle(model: CounterModel())
     let checker = LinearizabilityChecker(CounterModel())
     for number in 0..<400 {
-      let events = generator.script(operations: 6)
+      let events = generator.events(operations: 6)
       let counterexample = checker.counterexample(in: History(events))
       #expect(counterexample?.moment == oracle.firstViolationTime(in: events), "\(number): \(events)")
     }
@@ -106,11 +106,11 @@ struct OracleTests {
     "the verdict and shortest prefix match the oracle for stores, with or without partitioning",
     arguments: TestSize.choose(quick: [5], full: [4, 5, 6]))
   func agreesOnStores(operations: Int) {
-    var generator = storeScripts(seed: UInt64(operations))
+    var generator = storeHistories(seed: UInt64(operations))
     let oracle = Oracle(model: KeyValueModel())
     var violations = 0
     for number in 0..<400 {
-      let events = generator.script(operations: operations)
+      let events = generator.events(operations: operations)
       let moment = oracle.firstViolationTime(in: events)
       for (isSplitting, partitionsByKey) in [(true, true), (false, true), (true, false)] {
         for checker in checkers(of: KeyValueModel(partitionsByKey: partitionsByKey), isSplitting: isSplitting) {

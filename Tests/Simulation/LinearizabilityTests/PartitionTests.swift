@@ -8,7 +8,7 @@ import Testing
 struct PartitionTests {
   private let staleRead: [Event<KeyValueModel>] = [.call(0, .get("bad")), .end(0, .value("1"))]
 
-  /// A stale read of one key, after operations on nine others that no search can decide.
+  /// A stale read of one key, after operations on nine others that are too hard to search within any practical bound.
   private var staleReadAmongIntractableKeys: History<KeyValueModel> {
     History((1...9).flatMap { intractableEvents(writers: 24, key: "hard \($0)", firstClient: $0 * 100) } + staleRead)
   }

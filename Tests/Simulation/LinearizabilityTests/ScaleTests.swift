@@ -49,6 +49,7 @@ struct ScaleTests {
     let index = try #require(lateGet(in: correctHistory))
     let corruptedHistory = correctHistory.replacingOutput(with: .value("never written"), at: index)
     let counterexample = try #require(LinearizabilityChecker(model).counterexample(in: corruptedHistory))
+    // A counterexample is a prefix of the history, and its `moment` is the logical time at which it ends.
     #expect(counterexample.moment == correctHistory.operations[index].response)
     #expect(counterexample.isShortest)
   }
@@ -60,7 +61,7 @@ struct ScaleTests {
     let indices = correctHistory.operations.indices.filter { correctHistory.operations[$0].output != nil }
     for index in indices.prefix(20) {
       let corruptedHistory = correctHistory.replacingOutput(with: .value("1"), at: index)
-      // A counterexample's `moment` is the logical time at which it ends.
+      // The checker searches each key separately only if both flags are true.
       let moments = [(true, true), (false, true), (true, false)].map { isSplitting, partitionsByKey in
         LinearizabilityChecker(KeyValueModel(partitionsByKey: partitionsByKey), isSplitting: isSplitting)
           .counterexample(in: corruptedHistory)?

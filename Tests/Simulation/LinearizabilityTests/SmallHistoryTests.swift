@@ -149,7 +149,7 @@ struct SmallHistoryTests {
 
   static let storeCases: [(name: String, events: [StoreEvent], isLinearizable: Bool)] = [
     (
-      "a lost update",
+      "two updates that both succeed from the same value",
       [
         .call(1, .get("x")), .end(1, .value(nil)), .call(2, .get("x")), .end(2, .value(nil)),
         .call(1, .compareAndSwap("x", nil, "1")), .call(2, .compareAndSwap("x", nil, "2")),
@@ -195,9 +195,10 @@ struct SmallHistoryTests {
     ),
   ]
 
-  @Test("store histories get the expected verdicts, with or without partitioning")
+  @Test("store histories get the expected verdicts, with or without partitioning by key")
   func stores() {
     for (name, events, isLinearizable) in Self.storeCases {
+      // The checker searches each key separately only if both flags are true.
       for (isSplitting, partitionsByKey) in [(true, true), (false, true), (true, false)] {
         let checker = LinearizabilityChecker(KeyValueModel(partitionsByKey: partitionsByKey), isSplitting: isSplitting)
         #expect(checker.isLinearizable(History(events)) == isLinearizable, "\(name) \(isSplitting) \(partitionsByKey)")

@@ -2,7 +2,7 @@ import Console
 import Course
 import Foundation
 
-/// Runs `body` with a temporary checkout that contains these empty files.
+/// Runs `body` with a temporary checkout (a root folder of the course) that contains these empty files.
 package func withCheckout<Result>(of files: [String], _ body: (Checkout) throws -> Result) throws -> Result {
   let root = FileManager.default.temporaryDirectory.appending(path: "checkout-\(UUID().uuidString)")
   let checkout = Checkout(root: root)

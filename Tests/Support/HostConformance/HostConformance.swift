@@ -205,6 +205,7 @@ private enum Writes: ProbeScript {
   static func effects(of event: ProbeEvent, at id: ServerID) -> [Effect] {
     guard case .boot(let disk) = event, disk.files.isEmpty else { return [] }
     return [
+      // `.cut` truncates a file.
       .write(.bytes(Array("abc".utf8), of: "new", at: 0)), .write(.cut("new", to: 1)),
       .write(.bytes(Array("z".utf8), of: "new", at: 1)), .write(.rename("new", to: "old")),
       .write(.bytes([1], of: "other", at: 2)), .write(.remove("other")), .sync,

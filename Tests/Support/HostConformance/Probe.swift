@@ -1,6 +1,6 @@
 import Vocabulary
 
-/// An event that a probe received.
+/// An event that a `Probe`, the stub server with which hosts are tested, received.
 package enum ProbeEvent: Hashable, Sendable {
   /// The probe started with this disk image.
   case boot(DiskImage)

@@ -1,7 +1,7 @@
 import Vocabulary
 import Wire
 
-/// Sample values of every kind, with all fields populated.
+/// Sample values of every type that has a binary encoding, with all fields populated.
 enum SampleValues {
   static let joint = Configuration(groups: [[1, 2, 3], [3, 64]], learners: [7])
   static let maxPosition = LogPosition(term: Term(.max), index: Index(.max))
@@ -42,6 +42,7 @@ enum SampleValues {
       .arm(.election, .milliseconds(150) ... .milliseconds(300)), .disarm(.heartbeat), .apply(entries[1], at: 8),
       .write(.bytes([1, 2], of: "journal", at: 8)), .write(.cut("journal", to: 3)),
       .write(.rename("journal.new", to: "journal")), .write(.remove("journal")), .sync, .restore(snapshot),
+      // `.announce` reports the outcome of a membership change.
       .takeSnapshot(through: 4), .announce(.done(joint)), .announce(.notCaughtUp([4])), .announce(.undecided),
       .reportTransfer(.steppedDown(for: 2)), .reportTransfer(.givenUp(3)),
     ]

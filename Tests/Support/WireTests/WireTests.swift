@@ -39,7 +39,7 @@ struct WireTests {
   }
 
   @Test("the encoding is stable, so that servers of different versions can communicate")
-  func goldenBytes() {
+  func stableBytes() {
     let request = Message.requestVote(RequestVote(term: 3, last: LogPosition(term: 2, index: 258)))
     #expect(request.encoded == [0, 3, 0, 0, 0, 0, 0, 0, 0, 2, 0, 0, 0, 0, 0, 0, 0, 2, 1, 0, 0, 0, 0, 0, 0])
     let entry = Entry(term: 1, .command([65, 66]))

@@ -2,9 +2,10 @@ import SeededRun
 import Simulator
 import Vocabulary
 
-// The functions that the WebAssembly module exports to its host, such as a web page. They take and return only numbers.
+// The functions that the WebAssembly module exports to the program that loads it, such as a web page. They take and
+// return only numbers.
 
-/// The current run. A module has one run; a host that wants two of them instantiates the module twice.
+/// The current run. A module has one run; a program that wants two of them instantiates the module twice.
 nonisolated(unsafe) private var current: SeededRun?
 
 /// Starts a run with servers S1 to S`servers`. Returns false, and changes nothing, if that number is out of range.

@@ -1,6 +1,7 @@
 import Vocabulary
 
-/// braft's fan-out: the client writes to all servers and waits for a majority. The servers never contact each other.
+/// The fan-out model in the documentation of the Raft library braft: the client writes to all servers and waits for a
+/// majority. The servers never contact each other.
 ///
 /// No server orders the writes. A record's index is its writer's call number, so there can be only one writer, and it
 /// must read through a separate client. Any one server may lag, so readers ask all of them and keep what a majority

@@ -46,11 +46,11 @@ struct ModelCluster<Model: ReplicationModel> {
   struct Timeout: Error {}
 
   private mutating func call(_ command: [UInt8], by client: ClientID) throws -> (data: [UInt8], latency: Duration) {
-    let position = simulation.clients.calls.count
+    let callIndex = simulation.clients.calls.count
     simulation.call(command, by: client)
     for _ in 0..<1000 {
       run(for: .milliseconds(1))
-      let call = simulation.clients.calls[position]
+      let call = simulation.clients.calls[callIndex]
       if case .done(let data)? = call.outcome, let end = call.end { return (data, end.duration(since: call.start)) }
     }
     throw Timeout()

@@ -3,7 +3,8 @@ import Vocabulary
 /// The chain of HDFS's write pipeline. Each server waits for the next one, so a write needs all servers.
 typealias PipelinedChain = PipelinedServer<Chain>
 
-/// braft's tree: a primary that sends to all secondaries. A write needs a majority that includes the primary.
+/// The tree model in the documentation of the Raft library braft: a primary that sends to all secondaries. A write
+/// needs a majority that includes the primary.
 typealias MajorityTree = PipelinedServer<FanOut>
 
 /// A server that syncs a record while its successors do, and passes acknowledgements back toward S1.

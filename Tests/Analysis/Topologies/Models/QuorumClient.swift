@@ -3,6 +3,7 @@ import Vocabulary
 /// A client that sends each call to a fixed set of servers and waits for a number of responses. It never retries.
 struct QuorumClient: ServiceClient {
   private let servers: ServerSet
+  /// The number of responses that complete a call, which need not be a majority.
   private let quorum: Int
   private let copies: Int
   /// The commands of the pending calls, oldest first. Only the oldest has been sent.
@@ -41,6 +42,7 @@ struct QuorumClient: ServiceClient {
   private mutating func sendNext() -> [ClientEffect] {
     guard let command = pending.first else { return [] }
     number += 1
+    // The models have no sessions, so the session ID is zero.
     return servers.map { .send(Request(number: number, .command(command, in: .zero)), to: $0) }
   }
 

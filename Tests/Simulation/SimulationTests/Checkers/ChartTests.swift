@@ -26,7 +26,7 @@ struct ChartTests {
     #expect(!lines[4].contains("heartbeats and replies"))
   }
 
-  @Test("the first lost heartbeat is not folded")
+  @Test("the first lost heartbeat keeps its own line")
   func showsLosses() throws {
     var cluster = cluster(3)
     try cluster.startAll()

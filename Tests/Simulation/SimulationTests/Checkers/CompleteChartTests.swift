@@ -6,7 +6,8 @@ import Testing
 import Vocabulary
 
 /// Compares the sequence charts of whole runs with the expected text. After an intended change, review the chart that
-/// the failing test prints, and paste it here.
+/// the failing test prints, and paste it here. In a chart, `t1` is term 1, `^` a start, `*` a change of state, `@` a
+/// timer, and `x` a lost message.
 @Suite("Charts of complete runs", .deadline)
 struct CompleteChartTests {
   @Test("the chart shows an election from the first timeout to the first heartbeat")

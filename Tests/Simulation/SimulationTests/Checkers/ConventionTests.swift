@@ -7,8 +7,8 @@ import TestTraits
 import Testing
 import Vocabulary
 
-/// A convention is a requirement of this course that neither safety nor progress needs. `ClassroomServer` is a minimal,
-/// correct Raft server that breaks several: it has no request numbers, no no-op entry and no pipelining.
+/// `ClassroomServer` is a minimal, correct Raft server that breaks several conventions: it has no request numbers, no
+/// no-op entry and no pipelining.
 @Suite("Conventions", .deadline)
 struct ConventionTests {
   private func startedCluster(
@@ -21,7 +21,7 @@ struct ConventionTests {
   }
 
   @Test(
-    "a convention ends the run by default, and when its rule is selected",
+    "a broken convention ends the run by default, and when its rule is selected",
     arguments: [nil, Conventions.only([.requestNumbers])])
   func enforced(conventions: Conventions?) throws {
     var cluster = try startedCluster(enforcing: conventions)
@@ -39,7 +39,7 @@ struct ConventionTests {
     }
   }
 
-  @Test("a script fires heartbeats until it reaches its goal, and otherwise reports a lack of progress")
+  @Test("a replication helper fires heartbeats until it reaches its goal, and otherwise reports a lack of progress")
   func goals() throws {
     var cluster = try startedCluster(enforcing: .ignored)
     try cluster.startTerm(of: 1, with: [2])
@@ -56,14 +56,14 @@ struct ConventionTests {
     #expect(stalledReplication?.category == .progress)
   }
 
-  @Test("a setup that does not occur fails a strict run, and is skipped in any other")
-  func setup() throws {
-    // `reached` checks that a test has produced the state that it needs. A strict run enforces all conventions.
+  @Test("a required situation that does not occur is a failure only if all conventions are enforced")
+  func missingSituation() throws {
+    // `reached` checks that a test has produced the state that it needs.
     #expect(throws: Violation.self) { try startedCluster(enforcing: .all).reached(false, "a conflict") }
     #expect(try startedCluster(enforcing: .ignored).reached(false, "a conflict") == false)
   }
 
-  @Test("a playground can continue past conventions", arguments: [false, true])
+  @Test("a playground can continue past broken conventions", arguments: [false, true])
   func playground(ignoresConventions: Bool) throws {
     var playground = Playground(from: try startedCluster(enforcing: nil), abilities: [])
     if ignoresConventions { playground.ignoreConventions() }

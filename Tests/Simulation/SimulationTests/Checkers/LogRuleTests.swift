@@ -14,7 +14,7 @@ struct LogRuleTests {
   /// A cluster of three without real servers: the test states the outcome of each step.
   private struct ScriptedCluster {
     var rules = LogRules(Configuration(voters: [1, 2, 3]), servers: 3)
-    private var views: [ServerID: ServerView] = [:]
+    private var serverStates: [ServerID: ServerView] = [:]
     /// The configuration of servers in the next steps. If it has an index, it is the last entry of their logs.
     var membership: MembershipStatus?
 
@@ -38,14 +38,14 @@ struct LogRuleTests {
           term: term, vote: nil, role: isLeader ? .leader : .follower(of: nil), last: log.lastPosition,
           commitIndex: commitIndex, followers: followers), membership: membership)
       let step = Step(
-        time: .start, server: id, event: event, before: event == .boot ? nil : views[id], after: after,
+        time: .start, server: id, event: event, before: event == .boot ? nil : serverStates[id], after: after,
         effects: effects)
-      views[id] = after
+      serverStates[id] = after
       try rules.check(step, state: PersistentState(entries: log))
     }
 
     mutating func crash(_ id: ServerID) throws {
-      let step = Step(time: .start, server: id, event: .crash, before: views[id], after: nil, effects: [])
+      let step = Step(time: .start, server: id, event: .crash, before: serverStates[id], after: nil, effects: [])
       try rules.check(step, state: PersistentState())
     }
   }
@@ -90,8 +90,7 @@ struct LogRuleTests {
 
   private func violatedRule(_ scenario: Scenario) -> Property? { violation(enforcing: .all, scenario)?.property }
 
-  /// Boots all servers, runs the scenario, and returns the first violation. Conventions are the course's requirements
-  /// that neither safety nor progress needs.
+  /// Boots all servers, runs the scenario, and returns the first violation.
   private func violation(enforcing conventions: Conventions, _ scenario: Scenario) -> Violation? {
     var cluster = ScriptedCluster()
     cluster.rules.conventions = conventions
@@ -201,6 +200,7 @@ struct LogRuleTests {
       var rules = LogRules(configuration, servers: 3, compactsLog: true)
       rules.conventions = .ignored
       rules.recordCommitted(Entry(term: 2, .command([1])), in: 2)
+      // The snapshot contents that are valid at this index.
       rules.snapshots[right.index] = [[7]]
       let metadata = SnapshotMetadata(last: right, configuration: configuration)
       let chunk = InstallSnapshot(term: 2, snapshot: metadata, offset: 0, data: [7], isLast: true)
@@ -282,6 +282,7 @@ struct LogRuleTests {
     func commit(isStoredByS2: Bool) -> Property? {
       violatedRule { cluster in
         if isStoredByS2 { try cluster.step(2, on: appendEntries([1]), log: [1]) }
+        // `isSticky` is leader stickiness, which always holds for a leader.
         cluster.membership = MembershipStatus(
           configuration: Configuration(voters: [1, 2, 3]), index: 0, isSticky: true)
         try cluster.step(1, isLeader: true, log: [1])

@@ -6,12 +6,13 @@ import Vocabulary
 @testable import Simulator
 
 /// Tests the election rules that depend on membership changes, with hand-written steps of S1. A server is sticky while
-/// it has recently heard from a leader (§6).
+/// it has recently heard from a leader (§6). The rule `.roles` allows only the role changes of Figure 4, and
+/// `.termRule` requires a server to adopt a higher term.
 @Suite("Membership rules", .deadline)
 struct MembershipRuleTests {
   /// S1's state as the checkers see it. By default, S1 has been removed from the configuration. A nil configuration
   /// means that the server does not support membership changes.
-  private func view(
+  private func state(
     _ role: Role, term: Term = 3, isSticky: Bool = false, in configuration: Configuration? = Configuration(voters: [2])
   ) -> ServerView {
     let status = Status(
@@ -40,14 +41,14 @@ struct MembershipRuleTests {
 
   @Test("a leader may step down within its term only if the server supports membership changes")
   func removal() {
-    let leader = view(.leader, isSticky: true)
-    #expect(violatedRule(on: acknowledgment(term: 3), from: leader, to: view(.follower(of: nil))) == nil)
-    #expect(violatedRule(on: acknowledgment(term: 3), from: leader, to: view(.candidate(votes: [1]))) == .roles)
-    #expect(violatedRule(on: .timer(.heartbeat), from: leader, to: view(.follower(of: nil), term: 4)) == .roles)
+    let leader = state(.leader, isSticky: true)
+    #expect(violatedRule(on: acknowledgment(term: 3), from: leader, to: state(.follower(of: nil))) == nil)
+    #expect(violatedRule(on: acknowledgment(term: 3), from: leader, to: state(.candidate(votes: [1]))) == .roles)
+    #expect(violatedRule(on: .timer(.heartbeat), from: leader, to: state(.follower(of: nil), term: 4)) == .roles)
     // An operator forces the configuration {S1}.
-    #expect(violatedRule(on: .reset([1]), from: leader, to: view(.candidate(votes: [1]), term: 5)) == nil)
+    #expect(violatedRule(on: .reset([1]), from: leader, to: state(.candidate(votes: [1]), term: 5)) == nil)
     #expect(
-      violatedRule(on: acknowledgment(term: 3), from: view(.leader, in: nil), to: view(.follower(of: nil), in: nil))
+      violatedRule(on: acknowledgment(term: 3), from: state(.leader, in: nil), to: state(.follower(of: nil), in: nil))
         == .roles)
   }
 
@@ -55,11 +56,11 @@ struct MembershipRuleTests {
   func stickiness() {
     let request = Step.Event.message(.voteRequest(term: 9), from: 2)
     let refusal = Effect.send(.voteReply(granted: false, term: 9), to: 2)
-    let sticky = view(.follower(of: nil), isSticky: true)
+    let sticky = state(.follower(of: nil), isSticky: true)
     #expect(violatedRule(on: request, from: sticky, to: sticky) == nil)
     #expect(violatedRule(on: request, from: sticky, to: sticky, effects: [refusal]) == .stickiness)
-    #expect(violatedRule(on: request, from: sticky, to: view(.follower(of: nil), term: 9)) == .stickiness)
-    let nonSticky = view(.follower(of: nil))
+    #expect(violatedRule(on: request, from: sticky, to: state(.follower(of: nil), term: 9)) == .stickiness)
+    let nonSticky = state(.follower(of: nil))
     #expect(violatedRule(on: request, from: nonSticky, to: nonSticky) == .termRule)
   }
 }

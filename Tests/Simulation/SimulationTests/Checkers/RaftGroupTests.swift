@@ -15,7 +15,7 @@ struct RaftGroupTests {
   private let left: ServerSet = [1, 2, 3]
   private let right: ServerSet = [4, 5, 6]
 
-  /// Two running groups, of which the right one has a higher term and the spare server S7.
+  /// Two running groups, of which the right one has a higher term and the server S7, which is not yet a member.
   private func cluster(seed: UInt64 = 1) throws -> CheckedCluster<AvailableServer> {
     let groups = [RaftGroup(left, name: "Left"), RaftGroup([4, 5, 6, 7], configuration: Configuration(voters: right))]
     var cluster = CheckedCluster<AvailableServer>(groups: groups, seed: seed)
@@ -56,6 +56,7 @@ struct RaftGroupTests {
     var cluster = try cluster()
     let leader = try cluster.awaitLeader(of: right)
     cluster.isolate(leader)
+    // The isolated leader appends a command that it cannot commit.
     let position = try cluster.accept([1], by: leader)
     let others = right.subtracting([leader])
     try cluster.commit([2], by: others)
@@ -71,7 +72,7 @@ struct RaftGroupTests {
     #expect(violation.explanation.contains("belong to several"))
   }
 
-  @Test("wiping a server and changing the members affect only that group")
+  @Test("erasing a server's disk and changing the members affect only that group")
   func membership() throws {
     var cluster = try cluster()
     try cluster.commit([1], by: right)
@@ -117,6 +118,7 @@ struct RaftGroupTests {
     try check(without: "a")
     // The two groups are separate stores, so the second misses the write to "a".
     let violation = try #require(throws: Violation.self) { try check(without: "b") }
+    // The violation is dated to the end of the read of "a".
     #expect(violation.moment == cluster.calls[2].end)
   }
 }

@@ -22,7 +22,7 @@ struct RuleReferenceTests {
     return "## \(heading)\n\n\(header)| --- | --- | --- | --- | --- |\n" + rows.joined()
   }
 
-  @Test("every rule has a kind and is listed under that kind")
+  @Test("every rule is listed as either required for safety or a choice of this course")
   func listsRules() throws {
     #expect(Property.all.filter { $0.kind == nil }.map(\.name) == [])
     #expect(Property.all.filter { $0.kind == .safety && $0.consequence == nil }.map(\.name) == [])
@@ -50,8 +50,9 @@ struct RuleReferenceTests {
     #expect(SuiteEvent.Kind.failed.starts(line))
   }
 
-  /// A hole is code that the student has yet to write. A run that reaches one is inconclusive.
-  @Test("a safety report states the harm and the injected input, unless a hole is open", arguments: [[], ["2.4"]])
+  /// A run that reaches an open hole is inconclusive.
+  @Test(
+    "a safety report states the possible harm and the injected input, unless a hole is open", arguments: [[], ["2.4"]])
   func reportsHarm(holes: [String]) {
     var violation = Violation(.safety(.commitIndex), "It failed.")
     violation.scriptedInput = "The test wrote S1's AppendEntries."

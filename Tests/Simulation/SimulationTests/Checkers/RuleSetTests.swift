@@ -5,21 +5,22 @@ import TestTraits
 import Testing
 import Vocabulary
 
-/// A rule set checks the steps of a group of servers, and a cluster can have several.
+/// A rule set checks each event that a group of servers handles. A `RuleGroup` pairs it with those servers, and a
+/// cluster can have several.
 @Suite("Rule sets", .deadline)
 struct RuleSetTests {
   private static let groups: [ServerSet] = [[1, 2, 3], [4, 5, 6]]
 
   /// Lesson 2's server as a member of one of two independent groups.
-  private struct ShardServer: ReplicatedLog {
+  private struct GroupMember: ReplicatedLog {
     var server: ReplicatingServer
 
     static func boot(
       _ id: ServerID, in configuration: Configuration, settings: Settings, from disk: DiskImage
-    ) -> (ShardServer, [Effect]) {
+    ) -> (GroupMember, [Effect]) {
       let groupConfiguration = Configuration(voters: groups[groups[0].contains(id) ? 0 : 1])
       let (server, effects) = ReplicatingServer.boot(id, in: groupConfiguration, settings: settings, from: disk)
-      return (ShardServer(server: server), effects)
+      return (GroupMember(server: server), effects)
     }
 
     var persistent: PersistentState { server.persistent }
@@ -41,19 +42,20 @@ struct RuleSetTests {
     }
   }
 
-  private func twoGroupCluster() -> CheckedCluster<ShardServer> {
+  private func twoGroupCluster() -> CheckedCluster<GroupMember> {
     let rules = Self.groups.map {
-      RuleGroup<ShardServer>(RaftRules(Configuration(voters: $0), servers: 6, compactsLog: false), for: $0)
+      RuleGroup<GroupMember>(RaftRules(Configuration(voters: $0), servers: 6, compactsLog: false), for: $0)
     }
     return CheckedCluster(of: 6, rules: rules, seed: 1)
   }
 
   @Test("two Raft groups commit different entries at the same index, which a single set of rules rejects")
-  func shards() throws {
-    func commitInEachGroup(_ cluster: inout CheckedCluster<ShardServer>) throws {
+  func separateGroups() throws {
+    func commitInEachGroup(_ cluster: inout CheckedCluster<GroupMember>) throws {
       try cluster.startAll()
       try cluster.run(for: .seconds(1))
       for id in cluster.servers where cluster.status(id)?.isLeader == true {
+        // Each leader appends a different command.
         try cluster.accept([UInt8(id.number)], by: id)
       }
       try cluster.run(for: .seconds(1))
@@ -64,7 +66,7 @@ struct RuleSetTests {
     #expect(cluster.servers.allSatisfy { cluster.status($0)?.commitIndex == 2 })
     #expect(cluster.log(1) == cluster.log(3) && cluster.log(4) == cluster.log(6) && cluster.log(1) != cluster.log(4))
 
-    var ungroupedCluster = CheckedCluster<ShardServer>(of: 6, seed: 1)
+    var ungroupedCluster = CheckedCluster<GroupMember>(of: 6, seed: 1)
     #expect(throws: Violation.self) { try commitInEachGroup(&ungroupedCluster) }
   }
 
@@ -101,7 +103,7 @@ struct RuleSetTests {
     #expect(violation.explanation.contains("S5"))
   }
 
-  @Test("a rule set sees only its own servers, and a copy of the cluster has its own history")
+  @Test("a rule set sees only its own servers, and a copy of the cluster has its own rule state")
   func copies() throws {
     var cluster = CheckedCluster<ReplicatingServer>(
       of: 2,

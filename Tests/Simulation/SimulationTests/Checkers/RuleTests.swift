@@ -55,6 +55,7 @@ struct RuleTests {
       try cluster.inject(.voteRequest(term: 1), from: 2, to: 1)
       try cluster.inject(.voteRequest(term: 1), from: 3, to: 1)
     }
+    // `.voteRule` covers the conditions for granting a vote.
     expectViolation(of: .voteRule, by: VotesWithoutRequest.self) {
       try $0.inject(.emptyHeartbeat(term: 1), from: 2, to: 1)
     }
@@ -82,6 +83,7 @@ struct RuleTests {
     }
     expectViolation(of: .voteRule, by: OverstatesLog.self) { try $0.fire(.election, of: 1) }
     expectViolation(of: .oneVote, by: OmitsOwnVote.self) { try $0.fire(.election, of: 1) }
+    // `.roles` allows only the messages and role changes of Figures 2 and 4.
     expectViolation(of: .roles, by: RequestsVotesAsFollower.self) { try $0.fire(.election, of: 1) }
     expectViolation(of: .roles, by: SendsHeartbeatsAsFollower.self) { try $0.fire(.election, of: 1) }
   }
@@ -96,10 +98,11 @@ struct RuleTests {
     expectViolation(of: .roles, by: FollowsNonLeader.self) { try $0.inject(.emptyHeartbeat(), from: 2, to: 1) }
   }
 
-  @Test("missing, fixed, overly short or wrongly restarted timers and message storms are detected")
+  @Test("missing, fixed, overly short or wrongly restarted timers and unbounded message growth are detected")
   func timers() {
     expectViolation(of: .electionTimer, by: UsesFixedElectionTimeout.self)
     expectViolation(of: .liveness, by: NeverArmsElectionTimer.self)
+    // `.stability` demands that a healthy leader is not replaced, and `.cost` that servers send no needless messages.
     expectViolation(of: .stability, by: UsesShortHeartbeatInterval.self) { try $0.fire(.election, of: 1) }
     expectViolation(of: .electionTimer, by: ResetsElectionTimerOnAnyMessage.self) {
       try $0.inject(.voteReply(granted: false, term: 0), from: 2, to: 1)

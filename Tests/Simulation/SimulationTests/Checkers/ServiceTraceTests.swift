@@ -15,7 +15,8 @@ import Vocabulary
 /// Tests how traces and reports describe a key-value service's requests and state.
 @Suite("Traces of a service", .deadline)
 struct ServiceTraceTests {
-  /// Decodes requests and snapshots. A `Wording` defines how a trace describes them.
+  /// Decodes requests and snapshots. A `Wording` defines how a trace describes them, and `forStore` adapts it to the
+  /// key-value store.
   private static let decoder = Wording().forStore.decoder
 
   /// A request that appends `text` to the key "a".
@@ -37,6 +38,7 @@ struct ServiceTraceTests {
   func appliedEntries() throws {
     let lines = Mutex<[String]>([])
     var trace = Trace(servers: 1)
+    // `echo` receives each new line. `redraw` receives all lines again when the columns change.
     trace.echo = { line in lines.withLock { $0.append(line) } }
     trace.redraw = { all in lines.withLock { $0 = all } }
     trace.replicas = ReplicaObserver { $0() }
@@ -103,6 +105,7 @@ struct ServiceTraceTests {
   @Test("a report mentions a refused call only if that call explains the result", arguments: ["x", "y"])
   func refusedCall(read: String) throws {
     var history = History<KeyValueModel>()
+    // A refused call is withdrawn from the history, because it must have no effect.
     history.withdraw(history.call(.put("a", "x"), by: 1))
     history.finish(history.call(.get("a"), by: 2), with: .value(read))
     let cluster = CheckedCluster<ServiceServer<Store, ReconfigurableServer>>(of: 1, seed: 1)

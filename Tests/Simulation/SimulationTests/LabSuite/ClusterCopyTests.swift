@@ -6,9 +6,9 @@ import TestTraits
 import Testing
 
 /// `runOnCopy` runs part of a scenario on a copy of the cluster.
-@Suite("Branches of a scenario", .deadline)
+@Suite("Copies of a cluster", .deadline)
 struct ClusterCopyTests {
-  @Test("a traced run can branch in a build without coverage counters, and is not changed by the branch")
+  @Test("a traced cluster can be copied in a build without code coverage, and is not changed by the copy")
   func withoutCounters() throws {
     var cluster = CheckedCluster<ElectingServer>(of: 3, seed: 1, trace: Trace(servers: 3))
     try cluster.runOnCopy { try $0.startAll() }

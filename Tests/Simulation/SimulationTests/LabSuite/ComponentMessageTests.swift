@@ -4,9 +4,9 @@ import Testing
 
 @testable import LabSuite
 
-/// A component test calls one of a server's types directly. Its `checkSetup` calls verify preconditions, and fail the
+/// A component test's `checkSetup` calls verify preconditions, and fail the
 /// test only in a strict run, which is used for the reference solution.
-@Suite("The messages of component tests", .deadline)
+@Suite("The failure messages of component tests", .deadline)
 struct ComponentMessageTests {
   @Test("a later failure keeps its category, but describes the first setup that went wrong", arguments: [true, false])
   func describesSetup(isSetupValid: Bool) {

@@ -6,7 +6,7 @@ import Testing
 
 @Suite("Files saved by failing tests", .deadline)
 struct FailureFileTests {
-  @Test("a later scenario does not overwrite the trace or page of a failed scenario")
+  @Test("a later scenario does not overwrite the trace or recording of a failed scenario")
   func laterScenarios() throws {
     let testName = UUID().uuidString
     let folder = FileManager.default.temporaryDirectory.appending(path: testName)

@@ -14,10 +14,10 @@ import Vocabulary
 struct ForeignInputTests {
   private typealias Cluster = CheckedCluster<ClassroomServer>
 
-  /// Gives S2 two entries from term 1, runs `script`, and then fails `check`. Returns the violation as it is reported.
+  /// Gives S2 two entries from term 1, runs `steps`, and then fails `check`. Returns the violation as it is reported.
   private func violation(
     _ check: Check = .safety(.logMatching), allowingForeign: Bool = true,
-    after script: @escaping (inout Cluster) throws -> Void
+    after steps: @escaping (inout Cluster) throws -> Void
   ) -> Violation? {
     let scenario = Scenario<ClassroomServer>(
       test: "A/a", absent: [],
@@ -29,7 +29,7 @@ struct ForeignInputTests {
       },
       script: { cluster in
         try cluster.send(entries([1, 1]), to: 2)
-        try script(&cluster)
+        try steps(&cluster)
         throw Violation(check, "It failed.")
       })
     return scenario.executeWithWatchdog(Run(servers: 4, seed: 1), trace: nil, isRepetition: false).violation
@@ -53,6 +53,7 @@ struct ForeignInputTests {
   func ordinaryMessage(message: Message) {
     let reported = violation { try $0.inject(message, from: 1, to: 2) }
     #expect(reported?.category == .safety)
+    // `scriptedInput` is the report's sentence about the injected message.
     #expect(reported?.scriptedInput?.hasPrefix("The test wrote S1's \(message.kind)") == true)
   }
 
@@ -79,20 +80,21 @@ struct ForeignInputTests {
     #expect(reported?.category == .convention)
   }
 
-  @Test("foreign input in a branch affects only a failure in that branch", arguments: [false, true])
-  func branch(failsInBranch: Bool) {
+  @Test("foreign input to a copy of the cluster affects only a failure of that copy", arguments: [false, true])
+  func clusterCopy(failsOnCopy: Bool) {
     let reported = violation { cluster in
       try cluster.runOnCopy { cluster in
         try cluster.inject(Self.batch, from: 1, to: 2)
-        try require(!failsInBranch, .safety(.logMatching), "The branch failed.")
+        try require(!failsOnCopy, .safety(.logMatching), "The copy failed.")
       }
     }
-    #expect(reported?.category == (failsInBranch ? .convention : .safety))
+    #expect(reported?.category == (failsOnCopy ? .convention : .safety))
   }
 
   @Test("a scenario that checks only safety ends before a foreign message")
   func safetyOnly() {
     let reported = violation(allowingForeign: false) { try $0.inject(Self.batch, from: 1, to: 2) }
+    // The rule `.coverage` means that the test did not exercise what it targets.
     #expect(reported?.check == .convention(.coverage))
   }
 }

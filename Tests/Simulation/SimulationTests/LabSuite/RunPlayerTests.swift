@@ -34,10 +34,11 @@ struct RunPlayerTests {
     #expect(player.prompt.contains("event"))
   }
 
-  @Test("the demo player plays to the failure, and keys switch to manual control and back")
+  @Test("the full-screen player plays to the failure, and keys switch to manual control and back")
   func keys() {
     var player = player()
     func screen() -> String { player.render(at: Pace(), in: .standard).map(\.text).joined(separator: "\n") }
+    // This key jumps to the last event, and from there to the first.
     for _ in 1...2 { player.press(.nextScene) }
     #expect(screen().contains("event 1 of"))
     player.play(for: .seconds(60))
@@ -61,7 +62,8 @@ struct RunPlayerTests {
     let outputAtEvent7 = player.execute("to 7")
     #expect(!outputAtEvent7.contains("This scenario fails."))
 
-    // A digit crashes or restarts that server, and each letter is a shortcut for one action.
+    // A digit crashes or restarts that server, "p" proposes a command, "c" partitions or heals the network, and "w"
+    // pauses the leader.
     #expect(player.execute("2").contains("S2 crashes"))
     #expect(player.prompt.contains("manual control"))
     #expect(player.execute("2").contains("S2 starts"))

@@ -10,6 +10,7 @@ struct FailedServiceTests {
   @Test("a server whose state machine cannot read a snapshot ignores a leadership transfer")
   func ignoresTransfer() throws {
     let voters = Configuration(voters: [1, 2])
+    // Lesson 8's key-value server, on top of lesson 7's Raft server.
     var (server, _) = try ReadingServer<Store, AvailableServer>.boot(
       1, in: voters, settings: Settings(), from: DiskImage())
     let metadata = SnapshotMetadata(last: LogPosition(term: 1, index: 5), configuration: voters)

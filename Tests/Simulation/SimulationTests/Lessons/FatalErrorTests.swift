@@ -8,8 +8,8 @@ import TestTraits
 import Testing
 import Vocabulary
 
-/// Records its commands. The command `[0]` is a read, `[13]` is a fatal error, and `[14]` is a fatal error that breaks
-/// the contract of `apply` by returning a result for every command.
+/// Records its commands. The command `[0]` is a read, `[13]` is a fatal error, and `[14]` is a fatal error that
+/// violates the requirements of `apply` by returning a result for every command.
 private struct FailingMachine: ReadableMachine {
   private(set) var serialized: [UInt8] = []
   private(set) var fatalErrorMessage: String?
@@ -35,6 +35,7 @@ private struct FailingMachine: ReadableMachine {
 
 @Suite("Fatal errors of a state machine", .deadline)
 struct FatalErrorTests {
+  /// The services of lessons 6 and 8, each on top of lesson 7's Raft server.
   private typealias Service = ServiceServer<FailingMachine, AvailableServer>
   private typealias ReadServer = ReadingServer<FailingMachine, AvailableServer>
 
@@ -45,7 +46,8 @@ struct FatalErrorTests {
     return Entry(term: 1, .command(command.bytes))
   }
 
-  /// Three sessions, then a batch of three commands whose second is `fatal` (index 5), and then further entries.
+  /// Entries that open three sessions, then a batch of three commands whose second is `fatal` (index 5), and then
+  /// further entries.
   private func log(fatal: UInt8) -> [Entry] {
     [
       entry(.open), entry(.open), entry(.open), entry(.command([7], in: 1)), entry(.command([fatal], in: 2)),
@@ -57,6 +59,7 @@ struct FatalErrorTests {
   @Test("a replica stops before the failed entry, however the entries are grouped", arguments: 1...10)
   func replica(groupSize: Int) {
     let entries = log(fatal: 13).enumerated().map { CommittedEntry($1, at: Index(UInt64($0 + 1))) }
+    // A replica is a server's state machine together with its client sessions.
     var replica = Replica<FailingMachine>()
     let answers = stride(from: 0, to: entries.count, by: groupSize).flatMap { start in
       replica.apply(Array(entries[start...].prefix(groupSize)))

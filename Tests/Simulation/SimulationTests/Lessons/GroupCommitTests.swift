@@ -6,6 +6,7 @@ import TestTraits
 import Testing
 import Vocabulary
 
+/// With group commit, the writes of several events share one sync.
 @Suite("Group commit", .deadline)
 struct GroupCommitTests {
   /// Thirty clients call a service continuously. A sync takes 10 ms.
@@ -72,7 +73,8 @@ struct GroupCommitTests {
     #expect(states[0] != nil && Set(states).count == 1 && simulation.clients.ended > 0)
   }
 
-  /// Four timers expire at the same instant. The first writes and syncs, cancels the second and restarts the third.
+  /// The behavior of a `Probe`, a stub server that counts its timer events. Four timers expire at the same instant. The
+  /// first writes and syncs, cancels the second and restarts the third.
   private struct SimultaneousTimers: ProbeScript {
     static let timers = (1...4).map { Timer("\($0)") }
     static var writesToDisk: Bool { true }

@@ -33,7 +33,7 @@ struct JournalTests {
   }
 
   @Test("a journal's bytes match the documented example")
-  func golden() throws {
+  func documentedBytes() throws {
     var journal = Journal()
     let records: [Record] = [
       .term(3, vote: 2),
@@ -79,12 +79,13 @@ struct JournalTests {
       // After the shared prefix, one log has only even terms and the other only odd ones.
       let left = shared + appendRandomTerms(&random, after: [Term(100)]).dropFirst().map { Term($0.number * 2) }
       let right = shared + appendRandomTerms(&random, after: [Term(100)]).dropFirst().map { Term($0.number * 2 + 1) }
-      let runs = TermRuns(of: entries(left))
-      #expect(runs.agreement(with: entries(right)) == Index(UInt64(shared.count)))
-      var truncated = runs
+      let encoded = TermRuns(of: entries(left))
+      // `agreement` is the last index at which the two logs match.
+      #expect(encoded.agreement(with: entries(right)) == Index(UInt64(shared.count)))
+      var truncated = encoded
       truncated.truncate(after: Index(UInt64(shared.count)))
       #expect(truncated == TermRuns(of: entries(shared)))
-      for offset in left.indices { #expect(runs.term(at: Index(UInt64(offset + 1))) == left[offset]) }
+      for offset in left.indices { #expect(encoded.term(at: Index(UInt64(offset + 1))) == left[offset]) }
     }
   }
 }

@@ -14,6 +14,7 @@ struct LongLivedServiceTests {
   func idleLeader(isReelected: Bool) throws {
     let settings = Settings(service: ServiceSettings(sessions: SessionLimits(lifetime: .seconds(1))))
     var (server, _) = try Server.boot(1, in: Configuration(voters: [1]), settings: settings, from: DiskImage())
+    // This request opens a session.
     let open = Request(number: 1, .open)
     _ = server.receive(open, from: 1)
     for _ in 1...100 { _ = server.timerFired(.heartbeat) }

@@ -12,8 +12,8 @@ import Testing
 import Vocabulary
 
 /// Tests the provided code and the tooling of lesson 9, a journal that one writer replicates to a quorum of nodes, as
-/// in HDFS. An epoch is like a Raft term, and a segment is a range of edits (log entries).
-@Suite("The quorum journal's support", .deadline)
+/// in HDFS.
+@Suite("The quorum journal's provided code and tooling", .deadline)
 struct QuorumJournalTests {
   private static let segment = Segment(first: 3, epoch: 2, state: .accepted, edits: [[], [0, 255]])
 
@@ -77,12 +77,14 @@ struct QuorumJournalTests {
     }
     let violation = try #require(throws: Violation.self) { try cluster.run(for: .seconds(1)) }
     #expect(violation.property == .acknowledgedEdits)
+    // `moment` is the time of the offending event.
     #expect(violation.moment == cluster.simulation.clients.calls.last?.end && cluster.now == violation.moment)
   }
 
   @Test("playground commands address a client, and invalid ones do nothing")
   func commands() {
     var playground = Playground<JournalNode>.ofLesson(servers: 3, seed: 1, trace: Trace(servers: 3))
+    // `takeover` makes a client the writer. `execute` returns 1 if it performed a command, and 0 if not.
     for command in ["takeover S1", "takeover C4", "takeover C0", "write C1", "read C1 x", "put C1 x"] {
       #expect(playground.execute(command) == 0, "\(command)")
     }
@@ -90,6 +92,7 @@ struct QuorumJournalTests {
     {
       #expect(playground.execute(command) == 1, "\(command)")
     }
+    // The line ends with the epoch of each edit, and a bar after the last finalized one.
     #expect(playground.cluster.line(of: 3) == "  S3 journal node  epoch 1   1 1|")
   }
 

@@ -13,6 +13,7 @@ import Vocabulary
 @Suite("Shard costs", .deadline, .serialized)
 struct ShardCostTests {
   private typealias Cluster = CheckedCluster<ShardServer>
+  /// The document whose tables must match the measurements.
   private let note = MeasuredNote("Notes/10-shards.md")
 
   /// Returns a cluster with a directory group, which stores the shard map, and `count` groups that serve shards. Each

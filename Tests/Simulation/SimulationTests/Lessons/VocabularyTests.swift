@@ -62,7 +62,7 @@ struct VocabularyTests {
     }
   }
 
-  @Test("a configuration drops empty groups and lists the voters of all groups")
+  @Test("a configuration drops empty voter groups (C_old or C_new) and lists the voters of all groups")
   func configurations() {
     let joint = Configuration(groups: [[1, 2], [], [2, 3]])
     #expect(joint.groups == [[1, 2], [2, 3]])
@@ -82,7 +82,7 @@ struct VocabularyTests {
     #expect(server.propose([1], expecting: 1).0 == .accepted(at: LogPosition(term: 1, index: last.index.next)))
   }
 
-  // A hole is code that the student has yet to write. The record of reached holes is global, so this test runs in a
+  // The record of reached holes is global, so this test runs in a
   // separate process, where it cannot affect the lab suites.
   @Test("a hole returns its placeholder value and is recorded until Holes.forget is called", .exitTest)
   func holes() async {

@@ -7,8 +7,9 @@ import TestTraits
 import Testing
 import Vocabulary
 
-/// A playground is a simulated cluster that the user controls with text commands. It checks that its clients' history
-/// is linearizable. `read` is a linearizable read, and `peek` is a read that may be stale.
+/// A playground checks that its clients' history
+/// is linearizable. `read` is a linearizable read, and `peek` is a read that may be stale. `copy` duplicates a message,
+/// and `lose` drops it.
 @Suite("The playgrounds' history check", .deadline)
 struct PlaygroundHistoryTests {
   /// Leaves S1 with a lease and the value "old", while S2 leads the others.
@@ -19,8 +20,9 @@ struct PlaygroundHistoryTests {
   /// Sends a write of "new" to S2, after the client's first attempt at S1 is lost.
   private static let writeNewValue = "put S2 new;lose C1 S1;fire C1 retry"
 
-  /// Runs commands that are separated by semicolons, and returns the calls that violate linearizability, if any.
-  private func conflictingCalls(after script: String, lesson: Int = 8) throws -> [String]? {
+  /// Runs commands that are separated by semicolons, and returns the calls that together violate linearizability, if
+  /// any.
+  private func violatingCalls(after script: String, lesson: Int = 8) throws -> [String]? {
     var playground = try LessonServers(lesson: lesson).playground(servers: 3)
     for command in script.split(separator: ";") { #expect(playground.execute(String(command)) == 1, "\(command)") }
     return playground.violation?.calls.filter(\.isInConflict).map(\.text)
@@ -30,22 +32,22 @@ struct PlaygroundHistoryTests {
     "a stale read is reported, however its response arrives",
     arguments: ["deliver all", "run 20", "deliver C2 S1;copy S1 C2", "deliver C2 S1;crash S1;crash S2;crash S3;step"])
   func staleRead(ending: String) throws {
-    let calls = try conflictingCalls(after: "\(Self.deposeS1);\(Self.writeNewValue);deliver all;read S1;\(ending)")
+    let calls = try violatingCalls(after: "\(Self.deposeS1);\(Self.writeNewValue);deliver all;read S1;\(ending)")
     #expect(calls == [#"put a "new""#, #"get a → "old""#])
   }
 
   @Test("an old value is allowed if the read may be stale, or overlaps the write")
   func allowedReads() throws {
     #expect(
-      try conflictingCalls(after: "\(Self.deposeS1);\(Self.writeNewValue);deliver all;peek S1;deliver all") == nil)
+      try violatingCalls(after: "\(Self.deposeS1);\(Self.writeNewValue);deliver all;peek S1;deliver all") == nil)
     let commit = "deliver C1 S2;deliver S2 S3;deliver S3 S2;deliver S2 C1"
-    #expect(try conflictingCalls(after: "\(Self.deposeS1);read S1;\(Self.writeNewValue);\(commit);deliver all") == nil)
+    #expect(try violatingCalls(after: "\(Self.deposeS1);read S1;\(Self.writeNewValue);\(commit);deliver all") == nil)
   }
 
-  @Test("if the write is still pending, the conflict includes the read that has seen it")
+  @Test("if the write is still pending, the violation includes the read that has seen it")
   func pendingWrite() throws {
     let commit = "deliver C1 S2;deliver S2 S3;deliver S3 S2;lose S2 C1"
-    let calls = try conflictingCalls(
+    let calls = try violatingCalls(
       after: "\(Self.deposeS1);\(Self.writeNewValue);\(commit);read S2;deliver all;read S1;deliver all")
     #expect(calls == [#"put a "new" → ?"#, #"get a → "new""#, #"get a → "old""#])
   }
@@ -54,7 +56,7 @@ struct PlaygroundHistoryTests {
   func unexplainedValue() {
     var playground = Playground<Lesson6Server>.ofLesson(servers: 1, seed: 1, trace: Trace(servers: 1))
     playground.execute("start all")
-    // A scripted client's write is not in the history, so nothing explains a read that sees it.
+    // The test sends this write itself (`post`), so it is not in the history, so nothing explains a read that sees it.
     for call in [Request.Call.open, .command(StoreCommand.put("a", [1]).bytes, in: 2)] {
       playground.cluster.simulation.post(call, from: 2, to: 1)
       playground.execute("deliver all")

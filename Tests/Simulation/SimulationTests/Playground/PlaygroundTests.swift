@@ -11,7 +11,7 @@ import TestTraits
 import Testing
 import Vocabulary
 
-/// A playground is a simulated cluster that the user controls with text commands. `execute` returns how many times it
+/// A playground's `execute` returns how many times it
 /// performed a command, so 0 means that the command was invalid or impossible.
 @Suite("Playgrounds", .deadline)
 struct PlaygroundTests {
@@ -86,7 +86,8 @@ struct PlaygroundTests {
     #expect(playground.cluster.leader != nil)
   }
 
-  @Test("a step ends while all servers are down and a client retries, and the call finishes after a restart")
+  @Test(
+    "the command `step` returns while all servers are down and a client retries, and the call finishes after a restart")
   func retriesWithoutServers() {
     var playground = Playground<KeyValueServer>.ofLesson(servers: 1, seed: 1, trace: Trace(servers: 1))
     for command in ["start all", "crash S1", "put S1 x"] { playground.execute(command) }
@@ -157,8 +158,9 @@ struct PlaygroundTests {
     }
   }
 
-  @Test("a service's own verb takes precedence over a built-in one", arguments: ["set", "split", "cut", "restore"])
+  @Test("a service's own command takes precedence over a built-in one", arguments: ["set", "split", "cut", "restore"])
   func customVerb(verb: String) {
+    // An `Ability` defines a playground command, and the verb is its first word.
     let ability = Ability<ReplicatingServer>(verb) { cluster, id, _ throws(Violation) in try cluster.start(id) }
     var playground = Playground(servers: 3, seed: 1, trace: Trace(servers: 3), abilities: [ability])
     #expect(playground.execute("\(verb) S2 S3") == 1)
@@ -174,8 +176,8 @@ struct PlaygroundTests {
     #expect(playground.cluster.servers.map { playground.cluster.status($0)?.term } == [0, 1, 1])
   }
 
-  @Test("spare servers can be reserved only before the first event, and a change needs a leader and a spare")
-  func spares() {
+  @Test("the voters can be set only before the first event, and replacing one needs a leader and a running non-member")
+  func replacingVoters() {
     var playground = Playground<Lesson5Server>.ofLesson(servers: 4, seed: 1, trace: Trace(servers: 4))
     let commands = [
       ("set voters 0", 0), ("set voters 5", 0), ("set voters 3", 1), ("start all", 1), ("set voters 2", 0),
@@ -207,9 +209,9 @@ struct PlaygroundTests {
     }
     let simulation = playground.cluster.simulation
 
-    // Marks are the annotations that the playground shows on a server, and the lease is a countdown.
-    let marks = simulation.marks?(try #require(simulation.server(1)), 1, simulation.world) ?? []
-    let end = try #require(marks.compactMap { if case .countdown(_, let end) = $0 { end } else { nil } }.first)
+    // `marks` returns the annotations that the playground shows on a server, and the lease is a countdown.
+    let annotations = simulation.marks?(try #require(simulation.server(1)), 1, simulation.world) ?? []
+    let end = try #require(annotations.compactMap { if case .countdown(_, let end) = $0 { end } else { nil } }.first)
 
     // Read one microsecond before and after the lease expires.
     let responseCounts = try [-1, 1].map { offset in

@@ -8,7 +8,9 @@ import Vocabulary
 
 @testable import ScheduleSearch
 
-/// Tests the model checker, which explores every schedule of deliveries, timeouts and faults within given bounds.
+/// Tests the model checker, which explores every schedule of deliveries, timeouts and faults within given bounds. A
+/// search's `finding` is its violation, if any. Its `coverage` describes what it explored, and `cutOff` is the limit
+/// that stopped it early.
 @Suite("Schedule search", .deadline)
 struct SearchTests {
   private func search<Server: ReplicatedLog>(
@@ -34,6 +36,7 @@ struct SearchTests {
     #expect(throws: violation) { for command in schedule { try runner.execute(command) } }
   }
 
+  /// A `.race` is a timeout or a request while messages are in flight.
   @Test(
     "each kind of fault adds states, and none produces a violation with correct servers",
     arguments: [SearchBounds.Fault.loss, .delay, .duplicate, .race, .crash])
@@ -54,7 +57,7 @@ struct SearchTests {
     #expect(coverage.states == 1 + 3 * 9)
   }
 
-  @Test("a search that reaches its limit reports only the faults that it has completed")
+  @Test("a search that reaches its limit reports only the number of faults that it has fully explored")
   func isCutOff() throws {
     let coverage = try search(ReplicatingServer.self, SearchBounds(.loss, faults: 9, term: 1, maxStates: 40)).coverage
     #expect(coverage.cutOff == .states && coverage.faults == 0 && coverage.states < 50)
@@ -84,19 +87,22 @@ struct SearchTests {
       try start.execute(ScheduledCommand(id: id.number, time: .start, .handle(.boot, id)))
     }
     var bounds = SearchBounds(.loss, faults: 0, term: 1, maxStates: 1_000_000)
+    // These servers break other rules, so check only for two leaders or a lost entry.
     bounds.checksTransitions = false
     var search = ScheduleSearch(within: bounds, from: start, requests: RequestHandlers())
     while search.advance() {}
     #expect(search.coverage.cutOff == .messages && search.coverage.faults == nil)
   }
 
-  @Test("the history detects a second leader, a leader without a committed entry, and a conflicting commit")
+  @Test(
+    "the search's safety filter detects a second leader, a leader without a committed entry, and a conflicting commit")
   func tracksHistory() {
     func state(_ id: ServerID, term: Term, isLeader: Bool, log: [Term], committed: Int) -> SafetyState {
       SafetyState(id: id, term: term, isLeader: isLeader, base: 0, terms: log, commitIndex: committed)
     }
     func violatesSafety(_ states: SafetyState...) -> Bool {
-      // The search stores each state and history once, and refers to it by number. 0 is the empty history.
+      // Here a history summarizes the servers' earlier states, and is nil once they violate safety. The search stores
+      // each state and history once, and refers to it by number. 0 is the empty history.
       var histories = Histories()
       var numbering = Numbering<SafetyState>()
       var history: Number? = 0

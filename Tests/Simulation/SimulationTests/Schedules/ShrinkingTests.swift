@@ -16,8 +16,6 @@ import Vocabulary
 
 @testable import LabSuite
 
-/// A schedule is a run as a list of deliveries, timeouts, requests and crashes. Shrinking removes events from a failing
-/// run for as long as it still violates the same rule.
 @Suite("Schedules and shrinking", .deadline)
 struct ShrinkingTests {
   private typealias StoreServer = Durable<ReadingServer<Store, AvailableServer>>
@@ -63,9 +61,9 @@ struct ShrinkingTests {
     faults.forgetsAnyWrite = true
     for number in 1...40 {
       try original.startAll()
-      let victim = ServerID(1 + number % 3)
-      original.world { $0.setDiskFaults(faults, of: victim) }
-      if number % 3 == 1 || number % 5 == 0 { original.world { $0.crash(victim, afterEffects: number % 4) } }
+      let faultyServer = ServerID(1 + number % 3)
+      original.world { $0.setDiskFaults(faults, of: faultyServer) }
+      if number % 3 == 1 || number % 5 == 0 { original.world { $0.crash(faultyServer, afterEffects: number % 4) } }
       try original.propose(command(number), to: original.leader ?? 1)
       try original.run(for: .milliseconds(120))
     }
@@ -83,6 +81,7 @@ struct ShrinkingTests {
     "omitting events from a random run never makes correct servers violate a rule, even with leases",
     arguments: 1...12 as ClosedRange<UInt64>)
   func isSound(seed: UInt64) throws {
+    // The random voters and settings of a mixed run. The audit adds checks that follow every request to its outcome.
     let setup = MixSetup(servers: 5, scope: [.service, .availability, .reads], seed: seed)
     var initialCluster = CheckedCluster<StoreServer>(of: 5, voters: setup.voters, settings: setup.settings, seed: seed)
     initialCluster.startAudit([.service, .availability, .reads])
@@ -91,6 +90,7 @@ struct ShrinkingTests {
     original.add((1...3).map { _ in StoreServer.Client(of: original.servers, setup.settings.service) })
     try original.run(for: .seconds(2), mixing: [.calls(Self.readsAndWrites), .compact, .change, .transfer])
     let schedule = try #require(original.trace).schedule
+    // The replay needs the original's clients.
     initialCluster.simulation.adoptSetup(of: original.simulation)
 
     var random = Random(seed: seed)
@@ -123,10 +123,11 @@ struct ShrinkingTests {
       if case .handle(.timer, leader) = command.action, command.time > isolationTime { continue }
       try runner.execute(command)
     }
+    // An immediate answer needs no messages, so it shows that the leader used its lease.
     #expect(runner.cluster.leads(leader) && runner.cluster.coverage[.immediateAnswer] == answers)
   }
 
-  @Test("a long run shrinks to the events that the violation needs, and its causes are marked")
+  @Test("a long run shrinks to the events that the violation needs, and its causes are identified")
   func shrinks() throws {
     let run = Run(servers: 5, seed: 3)
     let (shortScenario, violation) = try shrunk(forgottenVote, run, ScheduleSupport(requests: .replicating))

@@ -110,8 +110,8 @@ struct ClientTests {
     for (call, next) in zip(callsOfC1, callsOfC1.dropFirst()) { #expect(call.end == next.start) }
   }
 
-  @Test("a script can send requests as any client and read the responses")
-  func script() throws {
+  @Test("a test can send requests as any client and read the responses")
+  func directRequests() throws {
     var cluster = try cluster(clients: 1)
     let deliveredStep = cluster.send(Request(number: 4, .open), from: 70, to: 2)
     let step = try #require(deliveredStep)
@@ -133,7 +133,7 @@ struct ClientTests {
     #expect(cluster.world.coverage[.message] == 20_000)
   }
 
-  @Test("a chart uses a single column for all clients when there are many")
+  @Test("a sequence chart uses a single column for all clients when there are many")
   func chart() throws {
     var cluster = Cluster(servers: 1, link: Link(latency: .milliseconds(2) ... .milliseconds(2)), seed: 1)
     cluster.world.trace = Trace(servers: 1)

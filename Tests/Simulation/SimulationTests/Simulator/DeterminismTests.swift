@@ -8,7 +8,7 @@ import Vocabulary
 
 /// The same seed gives the same run: twice in a process, in another process, in debug and in release, on every machine.
 ///
-/// The digests below are golden values. After a deliberate change to runs or to the text of a trace,
+/// The digests below are the expected hashes of traces. After a deliberate change to runs or to the text of a trace,
 /// `RAFTLABS_TELL=1 swift test --filter DeterminismTests` writes the new ones into this file.
 @Suite("Determinism", .deadline)
 struct DeterminismTests {

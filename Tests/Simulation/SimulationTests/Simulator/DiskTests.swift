@@ -17,6 +17,7 @@ struct DiskTests {
       try disk.sync()
       try disk.perform(.bytes([2, 2], of: "f", at: 2))
       try disk.perform(.bytes([3, 3], of: "f", at: 4))
+      // `keeping` is the state that the host saves for a server without a journal.
       disk.crash(keeping: PersistentState(), &random)
       contents.insert(disk.files()["f"] ?? [])
     }

@@ -6,6 +6,7 @@ import Vocabulary
 
 @Suite("The event queue", .deadline)
 struct EventQueueTests {
+  /// A message in flight, identified by its number.
   private func envelope(_ number: Int) -> Envelope {
     Envelope(number: number, sender: 1, receiver: 2, message: .emptyHeartbeat())
   }
@@ -14,20 +15,20 @@ struct EventQueueTests {
   func order(seed: UInt64) {
     var random = Random(seed: seed)
     var queue = EventQueue()
-    var model: [(time: Int64, number: Int)] = []
+    var expected: [(time: Int64, number: Int)] = []
     for number in 0..<400 {
       let time = random.number(in: 0...40)
       queue.schedule(.arrival(envelope(number)), at: Instant(nanoseconds: time))
-      model.append((time, number))
+      expected.append((time, number))
       if random.chance(0.3) {
-        let next = model.enumerated().min { ($0.1.time, $0.0) < ($1.1.time, $1.0) }
+        let next = expected.enumerated().min { ($0.1.time, $0.0) < ($1.1.time, $1.0) }
         #expect(queue.nextTime?.nanoseconds == next?.element.time)
         let event = queue.takeNext()
         #expect(event == next.map { .arrival(envelope($0.element.number)) })
-        if let next { model.remove(at: next.offset) }
+        if let next { expected.remove(at: next.offset) }
       }
     }
-    for (_, number) in model.sorted(by: { ($0.time, $0.number) < ($1.time, $1.number) }) {
+    for (_, number) in expected.sorted(by: { ($0.time, $0.number) < ($1.time, $1.number) }) {
       let event = queue.takeNext()
       #expect(event == .arrival(envelope(number)))
     }

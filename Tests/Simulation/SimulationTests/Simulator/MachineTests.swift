@@ -40,6 +40,7 @@ private enum CustomTimers: StubBehavior {
   }
 }
 
+/// Tests the simulated computer on which a server runs: its timers, clock and disk. A step is the record of one event.
 @Suite("Simulated machines", .deadline)
 struct MachineTests {
   private typealias Cluster = Simulation<StubServer<Writer>>
@@ -102,6 +103,7 @@ struct MachineTests {
   @Test("timers take longer on a slow clock")
   func clock() throws {
     var cluster = Cluster(servers: 2, seed: 1)
+    // The rate multiplies the duration of every timer.
     cluster.world.setClockRate(1.5, of: 1)
     _ = try cluster.boot(1)
     let steps = run(&cluster, for: .seconds(1))
@@ -146,7 +148,7 @@ struct MachineTests {
     if effects < 5 { #expect(cluster.world.deadline(of: .election, at: 1) == nil) }
   }
 
-  @Test("synced data and host-managed state survive a crash", arguments: [1, 2])
+  @Test("synced data and the state that the host saves survive a crash", arguments: [1, 2])
   func synced(effects: Int) throws {
     var didWriteSurvive: Set<Bool> = []
     for seed in 1...20 as ClosedRange<UInt64> {
@@ -180,6 +182,7 @@ struct MachineTests {
     #expect(afterCrash.isEmpty)
 
     let delayedSteps = run(&cluster, for: .milliseconds(20))
+    // In a resumption, the host performs the effects that waited for the disk.
     #expect(delayedSteps.map(\.event) == [.resumption])
     #expect(delayedSteps.first?.sent.count == 2 && !cluster.world.isWaiting(1))
   }

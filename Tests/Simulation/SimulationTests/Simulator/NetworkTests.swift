@@ -3,7 +3,8 @@ import TestTraits
 import Testing
 import Vocabulary
 
-/// Every 10 ms, 100 times in all, S1 sends one heartbeat to S2 and one to the nonexistent S9. Its term is the counter.
+/// Every 10 ms, 100 times in all, S1 sends one heartbeat to S2 and one to the nonexistent S9. It counts them in its
+/// term.
 private enum PeriodicSender: StubBehavior {
   static func boot(_ id: ServerID, _ status: inout Status) -> [Effect] {
     id == 1 ? [.arm(.heartbeat, for: .milliseconds(10))] : []

@@ -5,7 +5,7 @@ import TestTraits
 import Testing
 import Vocabulary
 
-/// Tests the methods with which a test controls a cluster's messages and timers directly.
+/// Tests the methods with which a scripted test, or *script*, controls a cluster's messages and timers directly.
 @Suite("Scripts", .deadline)
 struct ScriptTests {
   private func startedCluster() throws -> CheckedCluster<ElectingServer> {
@@ -30,7 +30,7 @@ struct ScriptTests {
     #expect(cluster.leader == 1)
   }
 
-  @Test("a scripted run can continue under the seeded scheduler")
+  @Test("a scripted run can continue with automatic deliveries and timeouts")
   func continuesUnscripted() throws {
     var cluster = try startedCluster()
     try cluster.fire(.election, of: 3)
@@ -48,7 +48,7 @@ struct ScriptTests {
     #expect(unarmedTimer?.explanation == "Expected S1's heartbeat timer to be armed, but it is not.")
   }
 
-  @Test("a checked cluster reports its leader, agreement between servers and unmet expectations")
+  @Test("a checked cluster reports its leader, whether servers agree on it, and unmet expectations")
   func queries() throws {
     var cluster = try startedCluster()
     #expect(cluster.leader == nil && !cluster.agree([1, 2, 3]))
@@ -62,7 +62,7 @@ struct ScriptTests {
     #expect(cluster.summary(of: [leader]) == "\(leader) is down")
   }
 
-  @Test("fault mixes vary by seed, and each fault occurs in about half of them")
+  @Test("the random selection of faults varies by seed, and includes each fault about half of the time")
   func faultMixes() {
     let mixes = (1...200 as ClosedRange<UInt64>).map { seed in
       var simulation = Simulation<ElectingServer>(servers: 3, seed: seed)

@@ -5,16 +5,17 @@ import Vocabulary
 
 @testable import Topologies
 
-/// Checks the claims of braft's comparison of replication models, which `Notes/reference/systems.md` lists.
+/// Checks the claims of the braft library's comparison of replication models, which `Notes/reference/systems.md` lists.
 ///
 /// Unless a test says otherwise, there are three servers, a message takes 1 ms, and a sync takes 2 ms, or 20 ms on a
-/// slow server.
+/// slow server. In a chain, each server forwards a write to the next one. In the tree, the primary S1 forwards it to
+/// all others. In the fan-out, the client sends it to every server.
 @Suite("Replication models", .deadline)
 struct ReplicationModelTests {
   private typealias Basic = ModelCluster<BasicChain>
   private typealias Pipelined = ModelCluster<PipelinedChain>
-  private typealias Primary = ModelCluster<MajorityTree>
-  private typealias Direct = ModelCluster<ClientFanOut>
+  private typealias TreeCluster = ModelCluster<MajorityTree>
+  private typealias FanOutCluster = ModelCluster<ClientFanOut>
 
   // MARK: Throughput and latency
 
@@ -24,8 +25,8 @@ struct ReplicationModelTests {
     func limit(copies: Int) -> Range<Double> { 0.98 / Double(copies)..<1 / Double(copies) }
     #expect(try limit(copies: 1).contains(Basic.throughputLimit(servers: servers)))
     #expect(try limit(copies: 1).contains(Pipelined.throughputLimit(servers: servers)))
-    #expect(try limit(copies: servers - 1).contains(Primary.throughputLimit(servers: servers)))
-    #expect(try limit(copies: servers).contains(Direct.throughputLimit(servers: servers)))
+    #expect(try limit(copies: servers - 1).contains(TreeCluster.throughputLimit(servers: servers)))
+    #expect(try limit(copies: servers).contains(FanOutCluster.throughputLimit(servers: servers)))
   }
 
   @Test("latency falls from chain to tree to fan-out, but the basic chain ties with the tree if syncs are free")
@@ -33,8 +34,8 @@ struct ReplicationModelTests {
     for sync in [Duration.zero, .milliseconds(2)] {
       #expect(try Basic.writeLatency(syncTime: sync) == .milliseconds(4) + sync * 3)
       #expect(try Pipelined.writeLatency(syncTime: sync) == .milliseconds(6) + sync)
-      #expect(try Primary.writeLatency(syncTime: sync) == .milliseconds(4) + sync)
-      #expect(try Direct.writeLatency(syncTime: sync) == .milliseconds(2) + sync)
+      #expect(try TreeCluster.writeLatency(syncTime: sync) == .milliseconds(4) + sync)
+      #expect(try FanOutCluster.writeLatency(syncTime: sync) == .milliseconds(2) + sync)
     }
   }
 
@@ -45,14 +46,14 @@ struct ReplicationModelTests {
     let singleServers: [ServerSet] = [[1], [2], [3]]
     #expect(try singleServers.filter(Basic.isStalled) == singleServers)
     #expect(try singleServers.filter(Pipelined.isStalled) == singleServers)
-    #expect(try singleServers.filter(Primary.isStalled) == [[1]])
-    #expect(try singleServers.filter(Direct.isStalled) == [])
+    #expect(try singleServers.filter(TreeCluster.isStalled) == [[1]])
+    #expect(try singleServers.filter(FanOutCluster.isStalled) == [])
   }
 
   @Test("two slow servers stall the tree and the fan-out", arguments: [[1, 2], [1, 3], [2, 3]] as [ServerSet])
   func slowMajority(slow: ServerSet) throws {
-    #expect(try Primary.isStalled(by: slow))
-    #expect(try Direct.isStalled(by: slow))
+    #expect(try TreeCluster.isStalled(by: slow))
+    #expect(try FanOutCluster.isStalled(by: slow))
   }
 
   @Test("only the fan-out's servers never contact each other")
@@ -65,8 +66,8 @@ struct ReplicationModelTests {
       let world = cluster.simulation.world
       return servers.flatMap { sender in servers.map { world.traffic(from: sender, to: $0).messages } }.reduce(0, +)
     }
-    #expect(try [messages(Basic.self), messages(Pipelined.self), messages(Primary.self)] == [2, 4, 4])
-    #expect(try messages(Direct.self) == 0)
+    #expect(try [messages(Basic.self), messages(Pipelined.self), messages(TreeCluster.self)] == [2, 4, 4])
+    #expect(try messages(FanOutCluster.self) == 0)
   }
 
   // MARK: Reads
@@ -77,8 +78,8 @@ struct ReplicationModelTests {
     let pairs: [ServerSet] = [[1, 2], [1, 3], [2, 3]]
     #expect(try (singles + pairs).filter(Basic.alwaysFindsWrite) == singles + pairs)
     #expect(try (singles + pairs).filter(Pipelined.alwaysFindsWrite) == singles + pairs)
-    #expect(try (singles + pairs).filter(Primary.alwaysFindsWrite) == [[1]] + pairs)
-    #expect(try (singles + pairs).filter(Direct.alwaysFindsWrite) == pairs)
+    #expect(try (singles + pairs).filter(TreeCluster.alwaysFindsWrite) == [[1]] + pairs)
+    #expect(try (singles + pairs).filter(FanOutCluster.alwaysFindsWrite) == pairs)
   }
 
   @Test("reading at the wrong end of a chain exposes a write that a later read misses")
@@ -98,7 +99,7 @@ struct ReplicationModelTests {
 
   @Test("fan-out reads of a majority can go back in time, and reads of all servers cannot")
   func incompleteWrite() throws {
-    var cluster = try Direct()
+    var cluster = try FanOutCluster()
     for id: ServerID in [2, 3] { cluster.simulation.world.network[requestsOf: cluster.writer, to: id] = .congested }
     cluster.simulation.call([1], by: cluster.writer)
     cluster.run(for: .milliseconds(10))
@@ -109,8 +110,9 @@ struct ReplicationModelTests {
 
   @Test("a slow server stalls a fan-out read of all servers, but not one that the writer directs", arguments: 1...3)
   func fanOutReadLatency(slow: Int) throws {
-    var cluster = try Direct(slow: [ServerID(slow)])
+    var cluster = try FanOutCluster(slow: [ServerID(slow)])
     try cluster.write([1])
+    // The writer directs the reader to a server that has acknowledged the write.
     let upToDateServer = try #require(cluster.simulation.client(cluster.writer)?.lastQuorum.min())
     let directed = try cluster.read(with: QuorumClient(asking: [upToDateServer]))
     let majority = try cluster.read(with: QuorumClient(asking: cluster.servers, waitingFor: 2))
@@ -126,13 +128,13 @@ struct ReplicationModelTests {
   func concurrentClients(seed: Int) throws {
     try Basic.checkConcurrentCalls(writers: 3, seed: UInt64(seed))
     try Pipelined.checkConcurrentCalls(writers: 3, seed: UInt64(seed))
-    try Primary.checkConcurrentCalls(writers: 3, seed: UInt64(seed))
-    try Direct.checkConcurrentCalls(writers: 1, seed: UInt64(seed))
+    try TreeCluster.checkConcurrentCalls(writers: 3, seed: UInt64(seed))
+    try FanOutCluster.checkConcurrentCalls(writers: 1, seed: UInt64(seed))
   }
 
   @Test("two fan-out writers make the servers diverge, and a majority read misses a completed write")
   func twoFanOutWriters() throws {
-    var cluster = try Direct()
+    var cluster = try FanOutCluster()
     let secondWriter = cluster.add(ClientFanOut.writer(among: cluster.servers))
     // The second writer reaches S1 first, and the original writer reaches S2 and S3 first.
     for id: ServerID in [2, 3] { cluster.simulation.world.network[requestsOf: secondWriter, to: id] = .congested }
@@ -199,12 +201,12 @@ extension ModelCluster {
     // The length of the file that completed calls have established, now and when each call began.
     var length = 0
     var lengthAtStart: [Int: Int] = [:]
-    for moment in clients.moments {
-      switch moment {
-      case .began(let position): lengthAtStart[position] = length
-      case .ended(let position):
-        let call = clients.calls[position]
-        let minimum = try #require(lengthAtStart[position])
+    for callEvent in clients.moments {
+      switch callEvent {
+      case .began(let callIndex): lengthAtStart[callIndex] = length
+      case .ended(let callIndex):
+        let call = clients.calls[callIndex]
+        let minimum = try #require(lengthAtStart[callIndex])
         if let byte = call.command.first {
           let offset = try #require(file.firstIndex(of: byte))
           #expect(offset >= minimum, "\(Model.self) ordered a write before an earlier call")

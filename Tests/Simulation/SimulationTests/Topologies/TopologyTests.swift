@@ -4,11 +4,13 @@ import Vocabulary
 
 @testable import Topologies
 
-/// The comparisons in `Notes/reference/benchmarks.md` come from the simulator. `RAFTLABS_TELL=1` regenerates them.
+/// A topology defines the servers to which each server forwards entries. The comparisons in
+/// `Notes/reference/benchmarks.md` come from the simulator. `RAFTLABS_TELL=1` regenerates them.
 ///
 /// The suite is serialized because two tests rewrite that file.
 @Suite("Topologies", .deadline, .serialized)
 struct TopologyTests {
+  /// The document whose tables must match the measurements.
   private let note = MeasuredNote("Notes/reference/benchmarks.md")
   private static let costs = ReplicationCost.all
 

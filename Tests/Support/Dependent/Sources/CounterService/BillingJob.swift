@@ -8,8 +8,8 @@ import Vocabulary
 /// the term in which it read the counter.
 public struct BillingJob: Sendable {
   /// The amount that the job has read and not yet proposed.
-  public private(set) var draft: Int?
-  /// The term in which the job opened its session and read `draft`.
+  public private(set) var pendingAmount: Int?
+  /// The term in which the job opened its session and read `pendingAmount`.
   private var term = Term.zero
   /// The state machine executes commands only within a session, so the job needs one, like a client.
   private var session = Index.zero
@@ -23,8 +23,8 @@ public struct BillingJob: Sendable {
 
   /// Advances the job by one step. `propose` appends an entry to the server's log if it is the leader of the term.
   public mutating func step(on server: CounterServer, propose: ([UInt8], Term) throws -> Proposal?) rethrows {
-    if let amount = draft {
-      draft = nil
+    if let amount = pendingAmount {
+      pendingAmount = nil
       try submit(.command(CounterCommand.bill(amount).bytes, in: session), in: term, with: propose)
       return
     }
@@ -38,7 +38,7 @@ public struct BillingJob: Sendable {
         session = lastIndex
       }
     } else if replica.machine.count > replica.machine.billed {
-      draft = replica.machine.count - replica.machine.billed
+      pendingAmount = replica.machine.count - replica.machine.billed
     }
   }
 
@@ -48,7 +48,7 @@ public struct BillingJob: Sendable {
     _ call: Request.Call, in term: Term, with propose: ([UInt8], Term) throws -> Proposal?
   ) rethrows -> Bool {
     requestNumber += 1
-    // The time zero leaves the log's clock unchanged.
+    // The time zero leaves the log time, which expires sessions, unchanged.
     let entry = LogCommand(Request(number: requestNumber, call), at: .zero, limits: limits)
     guard case .accepted(let position)? = try propose(entry.bytes, term) else { return false }
     lastIndex = position.index

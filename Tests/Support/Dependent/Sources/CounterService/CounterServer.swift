@@ -3,7 +3,8 @@ import KeyValue
 import Persistence
 import Reads
 
-/// A Raft server with a journal, client sessions and linearizable reads, whose state machine is `Counter`.
+/// A Raft server with a journal, client sessions and linearizable reads, whose state machine is `Counter`. `Durable`
+/// adds the journal and `ReadingServer` the sessions and reads to lesson 7's `AvailableServer`.
 public typealias CounterServer = Durable<ReadingServer<Counter, AvailableServer>>
 
 extension CounterServer {

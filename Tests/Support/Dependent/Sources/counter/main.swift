@@ -23,6 +23,7 @@ func serve(_ id: ServerID, in folder: String, of servers: [ServerID: Address]) t
   var nextStep = ContinuousClock.now
   var snapshot = node.server().base
   while true {
+    // Run one round of the event loop.
     try node.turn(waitingAtMost: .milliseconds(100))
     if .now >= nextStep {
       job.step(on: node.server()) { entry, term in node.propose(entry, expecting: term) }

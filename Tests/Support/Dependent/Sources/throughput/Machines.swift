@@ -15,6 +15,7 @@ struct Counters: ReplicatedStateMachine, Codable {
     return answer(name)
   }
 
+  /// Answers a read-only query.
   func answer(_ name: String) -> Int { counts[name] ?? 0 }
 }
 

@@ -22,6 +22,7 @@ func serve(_ api: String, _ id: ServerID, of servers: [ServerID: Address], in fo
     return try await RaftNode<Counters>.run(configuration, log: { _ in }) { for await _ in $0.leadership {} }
   }
   let node = try Node<Durable<ReadingServer<ByteCounters, AvailableServer>>>(configuration) { _ in }
+  // Each turn is one round of the event loop.
   while true { try node.turn() }
 }
 

@@ -66,7 +66,7 @@ func staleAmount(checksTerm: Bool) throws {
   try cluster.step(&slowJob, on: first)
   try cluster.run(for: .milliseconds(200))
   try cluster.step(&slowJob, on: first)
-  try #require(slowJob.draft == 5)
+  try #require(slowJob.pendingAmount == 5)
 
   // The second leader bills them.
   try cluster.transfer(from: first, to: second)
@@ -108,7 +108,7 @@ extension Cluster {
     try job.step(on: server) { entry, term in try propose(entry, expecting: term, to: id) }
   }
 
-  /// Runs a job for long enough to drop an old draft, open a session, read the counter and bill.
+  /// Runs a job for long enough to drop an old amount, open a session, read the counter and bill.
   fileprivate mutating func finish(_ job: inout BillingJob, on id: ServerID) throws {
     for _ in 1...4 {
       try step(&job, on: id)

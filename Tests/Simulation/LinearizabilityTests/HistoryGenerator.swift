@@ -2,7 +2,7 @@ import Linearizability
 import Simulator
 
 /// Generates short random histories. Most outputs are correct, so many histories are nearly linearizable.
-struct ScriptGenerator<Model: SequentialModel> {
+struct HistoryGenerator<Model: SequentialModel> {
   let model: Model
   var random: Random
   let randomInput: (inout Random) -> Model.Input
@@ -11,7 +11,7 @@ struct ScriptGenerator<Model: SequentialModel> {
   /// Returns a random output, which is usually wrong.
   let randomOutput: (Model.Input, inout Random) -> Model.Output
 
-  mutating func script(operations: Int) -> [Event<Model>] {
+  mutating func events(operations: Int) -> [Event<Model>] {
     var events: [Event<Model>] = []
     var invocationCount = 0
     var state = model.initial
@@ -21,7 +21,7 @@ struct ScriptGenerator<Model: SequentialModel> {
       let index = Int(random.below(UInt64(clients.count)))
       if let input = pending.removeValue(forKey: clients[index]) {
         events.append(outcome(of: input, for: clients[index], in: &state))
-        // A client with a lost operation is replaced by a new one.
+        // A client that never gets its response is replaced by a new one.
         if case .lose = events.last { clients[index] += 10 }
       } else if invocationCount < operations {
         let input = randomInput(&random)
@@ -34,6 +34,7 @@ struct ScriptGenerator<Model: SequentialModel> {
   }
 
   private mutating func outcome(of input: Model.Input, for client: Int, in state: inout Model.State) -> Event<Model> {
+    // A nil output withdraws the operation, which then has no effect.
     if random.chance(0.05) { return .end(client, nil) }
     let output = random.chance(0.8) ? answer(input, state) : randomOutput(input, &random)
     if random.chance(0.85), let next = model.state(after: input, answering: nil, in: state) { state = next }
