@@ -43,7 +43,9 @@ struct TarHeader {
   /// The sum of all bytes, with the checksum field counted as spaces.
   private static func checksum(of block: ArraySlice<UInt8>) -> Int {
     let checksumField = block.startIndex + 148..<block.startIndex + 156
-    return block.reduce(0) { $0 + Int($1) } - block[checksumField].reduce(0) { $0 + Int($1) } + 8 * 0x20
+    let blockSum = block.reduce(0) { $0 + Int($1) }
+    let fieldSum = block[checksumField].reduce(0) { $0 + Int($1) }
+    return blockSum - fieldSum + checksumField.count * Int(UInt8(ascii: " "))
   }
 
   /// Reads an octal number, or a big-endian binary one if the first bit is set.

@@ -31,7 +31,8 @@ struct TarReader {
         entries.append(entry)
         try limits.check(entries: entries.count)
       }
-      offset = data.endIndex + (-size & (TarHeader.length - 1))
+      let paddingToWholeBlock = -size & (TarHeader.length - 1)
+      offset = data.endIndex + paddingToWholeBlock
     }
     return entries
   }

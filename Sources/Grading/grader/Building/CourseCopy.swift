@@ -90,8 +90,10 @@ struct CourseCopy: Sendable {
   /// A submission that has only some of a lab's files then still compiles with the others.
   private static func adapting(_ lab: [String: String], to submittedFiles: [String: String]) -> [String: String] {
     let renames = lab.flatMap { path, text in
-      text.matches(of: /renamed: "(\w+)"\)\s+public (?:static let|typealias) (\w+)/)
-        .filter { submittedFiles[path]?.contains($0.1) == false }
+      text.matches(of: /renamed: "(\w+)"\)\s+public (?:static let|typealias) (\w+)/).filter { rename in
+        let (_, currentName, _) = rename.output
+        return submittedFiles[path]?.contains(currentName) == false
+      }
     }
     return lab.mapValues { text in
       renames.reduce(text) { text, rename in

@@ -18,8 +18,11 @@ struct ModuleInterface {
     var kept = [Substring]()
     while let line = rest.popFirst() {
       if !known.contains(line), let added = line.prefixMatch(of: member), !code.containsBytes(String(added.2)) {
-        if line.hasSuffix("{") { rest = rest.drop { $0 != added.1 + "}" }.dropFirst() }
+        // Skip the added member, with its accessors if it has any.
+        let closingBrace = added.1 + "}"
+        if line.hasSuffix("{") { rest = rest.drop { $0 != closingBrace }.dropFirst() }
       } else if line == "}", kept.last?.wholeMatch(of: /extension [\w.]+ \{/) != nil {
+        // The extension contained only added members.
         kept.removeLast()
       } else {
         kept.append(line)

@@ -13,7 +13,7 @@ struct AttemptChoice {
     selected = attempts
     guard rule != .all, attempts.count > 1 else { return }
     let candidates = rule == .best ? attempts : Self.possiblyLatest(among: attempts)
-    guard var chosen = candidates.max(by: { $0.result ?? -1 <= $1.result ?? -1 }) else { return }
+    guard var chosen = candidates.max(by: { ($0.result ?? -1) <= ($1.result ?? -1) }) else { return }
 
     let others = attempts.filter { $0.result != chosen.result && $0.hasLabFiles && !$0.isNumbered(before: chosen) }
     if rule == .latest, candidates.contains(where: { $0.result != chosen.result }) {

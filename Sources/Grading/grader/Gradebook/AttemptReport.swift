@@ -6,10 +6,10 @@ struct AttemptReport {
 
   /// The headings and items of its lists.
   var lists: [(heading: String, items: [String])] {
-    let namesakes = Dictionary(
-      grouping: gradebook.entries.filter { $0.author.hasNamesake == true && $0.match != .ignored }
-    ) {
-      $0.students.isEmpty ? [ManualAssignment.Owner($0.author)] : Set($0.students.map(ManualAssignment.Owner.student))
+    typealias Owner = ManualAssignment.Owner
+    let entriesWithNamesake = gradebook.entries.filter { $0.author.hasNamesake == true && $0.match != .ignored }
+    let namesakes = Dictionary(grouping: entriesWithNamesake) { entry in
+      entry.students.isEmpty ? [Owner(entry.author)] : Set(entry.students.map(Owner.student))
     }.values
     let joined = namesakes.filter { $0.count > 1 }.map { listed($0.map(\.name)) }
     let separate = namesakes.filter { $0.count == 1 && gradebook.roster == nil }.map { $0[0].name }

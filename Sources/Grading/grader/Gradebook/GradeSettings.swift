@@ -41,7 +41,8 @@ struct GradeSettings: Equatable {
     let weight = labs.reduce(0) { $0 + (weights[$1.lesson] ?? 0) }
     let parts = labs.map { (weights[$0.lesson] ?? 0) * $0.exactPoints / Double(max(1, $0.of)) }
     let earned = weight > 0 ? parts.reduce(0, +) / weight : grade.exactPoints / Double(max(1, grade.of))
-    return earned * (100 - (late.map { min($0.maxPercent, $0.percentPerDay * Double(daysLate)) } ?? 0))
+    let penalty = late.map { min($0.maxPercent, $0.percentPerDay * Double(daysLate)) } ?? 0
+    return earned * (100 - penalty)
   }
 
   /// The labs that have the weight 0.

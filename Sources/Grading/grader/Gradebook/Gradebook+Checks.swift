@@ -47,12 +47,13 @@ extension Gradebook {
     guard settings.groupColumn == nil, roster.columns.groupsAreTeams, let column = roster.columns.group, let matcher
     else { return }
     let individual = entries.filter { $0.students.count == 1 }
-    for (team, entries) in Dictionary(grouping: individual, by: { matcher.withTeammates($0.students) })
-      .sorted(by: { $0.key.min() ?? 0 < $1.key.min() ?? 0 })
-    {
+    let entriesByTeam = Dictionary(grouping: individual) { matcher.withTeammates($0.students) }
+    for (team, entries) in entriesByTeam.sorted(by: { ($0.key.min() ?? 0) < ($1.key.min() ?? 0) }) {
       let authors = Set(entries.flatMap(\.students)).count
       let versions = Set(entries.compactMap(\.grade?.digest)).count
-      guard team.count > Self.maxTeamSize && authors < team.count || authors > 2 && versions > 2 else { continue }
+      let isTooLarge = team.count > Self.maxTeamSize && authors < team.count
+      let hasSeparateWork = authors > 2 && versions > 2
+      guard isTooLarge || hasSeparateWork else { continue }
       guard team.allSatisfy({ arrangements(of: $0).team == nil }) else { continue }
       let heading = roster.file.headings[column]
       let group = roster.students[team.min() ?? 0].groups[0]

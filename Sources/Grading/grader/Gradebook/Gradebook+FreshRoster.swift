@@ -45,7 +45,8 @@ extension Gradebook {
   private func keeps(_ lateness: Lateness, of student: Int) -> Bool {
     let entered = entered(for: student)
     let grace = settings.late?.graceMinutes ?? 0
-    return entered.lateness != .blank || entered.extensionDays != nil && lateness.days(graceMinutes: grace) == 0
-      || arrangements(of: student).lateness.days(graceMinutes: grace) == lateness.days(graceMinutes: grace)
+    let previousDays = lateness.days(graceMinutes: grace)
+    let isRestated = entered.lateness != .blank || (entered.extensionDays != nil && previousDays == 0)
+    return isRestated || arrangements(of: student).lateness.days(graceMinutes: grace) == previousDays
   }
 }

@@ -120,7 +120,7 @@ struct Gradebook {
       } else {
         let noResultReason = reviewReasons[index] ?? "nothing was submitted"
         rows.append(Row(student: student.displayName, noResultReason: noResultReason, manual: points))
-        let hasPoints = points.answers ?? 0 > 0 || points.adjustment ?? 0 > 0
+        let hasPoints = (points.answers ?? 0) > 0 || (points.adjustment ?? 0) > 0
         let entered = hasPoints ? "points" : arrangements.extensionDays.map { _ in "an extension" }
         let reason = reviewReasons[index] ?? entered.map { "has \($0) in \(ManualFile.name), but no submission" }
         outcomes.append(reason.map(Outcome.review) ?? .missing)

@@ -28,7 +28,7 @@ struct ImportFile {
     table = roster.file.table
     let result = roster.result
     if result.isNew { table.rows = table.rows.map { $0 + [$0 == roster.file.headings ? result.heading : ""] } }
-    if let row = roster.columns.pointsRow, table.rows[row][result.index].number ?? 0 <= 0 {
+    if let row = roster.columns.pointsRow, (table.rows[row][result.index].number ?? 0) <= 0 {
       table.rows[row][result.index] = result.maxPoints.compact
     }
     for (student, outcome) in zip(roster.students, outcomes) { fill(student, outcome, policy) }

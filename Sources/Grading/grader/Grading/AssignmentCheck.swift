@@ -29,7 +29,9 @@ struct AssignmentCheck {
       read.append(submission)
       missing.subtract(submission.labs)
       if !laterLabs(in: submission).isEmpty { aheadCount += 1 }
-      if missing.isEmpty, 2 * (aheadCount + entries.count - read.count) <= classSize { return }
+      // Stop if the submissions with later labs cannot become a majority, even with all that are still unread.
+      let unreadCount = entries.count - read.count
+      if missing.isEmpty, 2 * (aheadCount + unreadCount) <= classSize { return }
     }
     if missing.count < labs.count {
       missing.subtract(earlier.flatMap(\.labs).filter { $0.state != .missing }.map(\.lesson))
@@ -57,10 +59,9 @@ struct AssignmentCheck {
     let groups = Dictionary(grouping: submissions, by: \.labs).map { (labs: $0.key, count: $0.value.count) }
       .sorted { ($1.count, "\($0.labs)") < ($0.count, "\($1.labs)") }
     let lines = groups.map { "  \(counted($0.count, "submission")): \(Self.phrase($0.labs))" }
-    return .usage(
-      (["\(problem), but the command grades \(Self.phrase(labs.map(\.number))). The submissions contain:"] + lines
-        + ["Check --labs, and that this is the right download.\(remedy) No marks were written."]).joined(
-          separator: "\n"))
+    let heading = "\(problem), but the command grades \(Self.phrase(labs.map(\.number))). The submissions contain:"
+    let advice = "Check --labs, and that this is the right download.\(remedy) No marks were written."
+    return .usage(([heading] + lines + [advice]).joined(separator: "\n"))
   }
 
   private static func phrase(_ labs: [Int]) -> String {

@@ -8,11 +8,11 @@ final class Batch: Sendable {
   private struct State {
     var next = 0
     var grades: [Int: SubmissionGrade] = [:]
-    var new = 0
+    var newGradeCount = 0
     /// The names of submissions that could not be graded.
     var skipped: [String] = []
     var hasFailed = false
-    var begin = ContinuousClock.now
+    var startTime = ContinuousClock.now
   }
 
   let entries: [SubmissionList.Entry]
@@ -40,7 +40,7 @@ final class Batch: Sendable {
   ///
   /// - Throws: the grader's error, or `Interrupted`.
   func grade(with submissionGrader: SubmissionGrader, jobs: Int) throws {
-    state.withLock { $0.begin = .now }
+    state.withLock { $0.startTime = .now }
     defer { terminal.endProgress() }
     let earlier = Dictionary(reports.readAbridgedGrades().map { ($0.submission, $0) }) { _, last in last }
     try Parallel.forEach(Array(1...jobs)) { _ in
@@ -138,17 +138,18 @@ final class Batch: Sendable {
 
   /// Prints a submission's result, and an estimate of the remaining time.
   private func record(_ grade: SubmissionGrade, _ number: Int, isNew: Bool) {
-    let (done, new) = state.withLock { state in
+    let (done, newGradeCount) = state.withLock { state in
       state.grades[number] = grade
-      state.new += isNew ? 1 : 0
-      return (state.grades.count, state.new)
+      state.newGradeCount += isNew ? 1 : 0
+      return (state.grades.count, state.newGradeCount)
     }
     terminal.endProgress()
     let line = GradeSummary(terminal: terminal).line(grade, number: done, of: entries.count)
     terminal.printStatus(isNew ? line : "\(line) (already graded)")
-    guard new > 0, done < entries.count else { return }
-    let begin = state.withLock(\.begin)
-    let remaining = (ContinuousClock.now - begin) / .seconds(1) / Double(new) * Double(entries.count - done)
+    guard newGradeCount > 0, done < entries.count else { return }
+    let startTime = state.withLock(\.startTime)
+    let secondsPerGrade = (ContinuousClock.now - startTime) / .seconds(1) / Double(newGradeCount)
+    let remaining = secondsPerGrade * Double(entries.count - done)
     terminal.progress("\(entries.count - done) remaining, about \(remaining.durationText)")
   }
 }

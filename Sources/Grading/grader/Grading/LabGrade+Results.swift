@@ -96,9 +96,8 @@ extension TestGrade {
     inconclusive = result.passed ? .notRun : result.inconclusive
     let scriptedInput = result.termination == nil ? result.shownFailure?.scriptedPeer : result.foreignInput
     scriptedPeer = scriptedInput?.truncatedWithSize(to: 500)
-    headline = (result.termination.map { "the run \($0.reason)" } ?? result.headline ?? Self.incomplete)
-      .truncatedWithSize(
-        to: 500)
+    let fullHeadline = result.termination.map { "the run \($0.reason)" } ?? result.headline ?? Self.incomplete
+    headline = fullHeadline.truncatedWithSize(to: 500)
     report = result.shownFailure.map { ($0.report.isEmpty ? $0.headline : $0.report).truncatedWithSize(to: 20_000) }
     failedRuns = result.failures.compactMap(\.run)
     if result.termination != nil, let terminatedRun = result.lastRun { failedRuns.append(terminatedRun) }

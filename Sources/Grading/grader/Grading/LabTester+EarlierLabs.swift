@@ -20,7 +20,9 @@ extension LabTester {
       let ownLabs = usableLabs(candidates, of: submission)
       guard !ownLabs.isEmpty else { continue }
       let solutions = workspace.course.solutions(of: lesson.prerequisites.filter { !ownLabs.contains($0) })
-      let files = (ownLabs + [lesson]).reduce(into: solutions) { $0.merge(submission.files(of: $1)) { $1 } }
+      let files = (ownLabs + [lesson]).reduce(into: solutions) { files, lab in
+        files.merge(submission.files(of: lab)) { _, submitted in submitted }
+      }
       let result = try tester.test(files, from: seedBase, reference: reference)
       if case .notCompiled = result { continue }
       return (result, ownLabs)

@@ -105,16 +105,16 @@ struct LabTester: Sendable {
   func run(
     _ program: LabBuild.Program, of build: LabBuild, among tests: [String]?, from seedBase: UInt64
   ) throws -> SuiteRunner.Outcome {
-    var choice = SuiteRunner.RunRequest(seeds: plan.seeds, seedBase: seedBase)
-    choice.included = tests
-    choice.maxHangs = 3
-    choice.timeBudget = .seconds(limits.seconds)
+    var request = SuiteRunner.RunRequest(seeds: plan.seeds, seedBase: seedBase)
+    request.included = tests
+    request.maxHangs = 3
+    request.timeBudget = .seconds(limits.seconds)
     // Tests in the sandbox cannot read the package.
-    choice.options.points = suite.points
-    choice.options.hiddenTests = suite.hidden
-    choice.options.sourceOption = target.source.option
+    request.options.points = suite.points
+    request.options.hiddenTests = suite.hidden
+    request.options.sourceOption = target.source.option
     // A run normally takes less than a second. The limit keeps one hanging run from using up the time for all tests.
-    choice.options.timeLimit = min(20, max(2, plan.limits.seconds / 8))
+    request.options.timeLimit = min(20, max(2, plan.limits.seconds / 8))
 
     let isJudged = program == .servers
     let url = build.url(of: program)
@@ -126,7 +126,7 @@ struct LabTester: Sendable {
       let runner = SuiteRunner(build: suite, terminal: Terminal(), program: executable) { [limits] in
         try Sandbox(in: folder, servers: isJudged ? url : nil, limits: limits)
       }
-      let outcome = try runner.run(choice)
+      let outcome = try runner.run(request)
       try MachineFailure.requireFreeSpace(at: folder)
       return outcome
     }

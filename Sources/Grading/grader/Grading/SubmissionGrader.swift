@@ -35,7 +35,9 @@ struct SubmissionGrader: Sendable {
     let missing = target.submittedLessons.filter { submission.files(of: $0).isEmpty }
     guard !missing.contains(target.lesson) else { return LabGrade(missing: target, reference: reference) }
     guard let tester = testers[target] else { preconditionFailure("\(target.title) is not in the plan") }
-    let ownFiles = target.submittedLessons.reduce(into: [:]) { $0.merge(submission.files(of: $1)) { $1 } }
+    let ownFiles = target.submittedLessons.reduce(into: [:]) { files, lesson in
+      files.merge(submission.files(of: lesson)) { _, last in last }
+    }
     if plan.countsParts || plan.rubric != nil {
       reference = try reference.adjusted(
         target.lesson.form(of: ownFiles), of: target.lesson, at: tester.workspace.package)
@@ -72,7 +74,9 @@ struct SubmissionGrader: Sendable {
 
   /// Remarks about missing files, unchanged files and unexpected imports.
   private func remarks(on files: [String: String], _ target: GradingTarget, _ course: CourseCopy) -> [String] {
-    let starter = target.submittedLessons.reduce(into: [:]) { $0.merge(course.starterFiles($1, beside: files)) { $1 } }
+    let starter = target.submittedLessons.reduce(into: [:]) { starter, lesson in
+      starter.merge(course.starterFiles(lesson, beside: files)) { _, last in last }
+    }
     let absent = starter.keys.filter { files[$0] == nil }.sorted()
     let missingRemarks = absent.map { "\($0) was not submitted; the starter file was used instead" }
     let isUnchanged = !files.isEmpty && files.allSatisfy { starter[$0.key] == $0.value }

@@ -55,7 +55,9 @@ extension SubmissionList {
       let group = indices.map { entries[$0] }
       let student = group[0].attempt.student
       let plain = indices.filter { UploadName(entries[$0].name) == nil }
-      if plain.isEmpty ? imitateCanvas(group) : Self.isGeneric(student) || student.hasSuffix(".swift") {
+      let identifiesNobody =
+        plain.isEmpty ? imitateCanvas(group) : (Self.isGeneric(student) || student.hasSuffix(".swift"))
+      if identifiesNobody {
         throw CommandError.usage(
           "\(shortList(group.map { $0.pathSuffix(3) })) would count as attempts of \(student.quoted), but may be "
             + "from different students. If they are, name each after its student's ID. Otherwise, grade the later "

@@ -39,14 +39,20 @@ extension Gradebook {
     var seen: Set<ManualAssignment.Owner> = []
     // Of several attempts, the last row has the latest.
     return rows.reversed().compactMap { row -> (identifier: String, row: Row)? in
-      guard row.studentIndex != nil || row.grade.map({ excluded.contains($0.submission) }) == false,
-        let owner = row.studentIndex.map(ManualAssignment.Owner.student) ?? row.grade.map({ .init($0.author) }),
-        seen.insert(owner).inserted
-      else { return nil }
+      let owner: ManualAssignment.Owner
+      if let index = row.studentIndex {
+        owner = .student(index)
+      } else if let grade = row.grade, !excluded.contains(grade.submission) {
+        owner = ManualAssignment.Owner(grade.author)
+      } else {
+        return nil
+      }
+      guard seen.insert(owner).inserted else { return nil }
       let author = row.studentIndex == nil ? row.grade?.author : nil
       let identifiers = row.studentIndex.flatMap { roster?.identifiers(of: $0) } ?? []
       let names = identifiers + [author?.account, row.student, row.grade?.submission].compactMap(\.self)
-      return (names.first { (try? owners.owners(named: $0)) == [owner] } ?? row.student, row)
+      let unambiguousName = names.first { (try? owners.owners(named: $0)) == [owner] }
+      return (unambiguousName ?? row.student, row)
     }.reversed()
   }
 }

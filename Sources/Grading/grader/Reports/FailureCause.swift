@@ -46,6 +46,7 @@ extension LabGrade {
 }
 
 extension TestGrade {
+  /// Sorts failures that need only the student's servers before those that involve a scripted peer.
   fileprivate var peerRank: Int { scriptedPeer == nil ? 0 : 1 }
 
   /// How hard the failure is to debug. A simulation with no seeds was skipped after a hang, and shows nothing.

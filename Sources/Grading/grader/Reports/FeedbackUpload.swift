@@ -48,11 +48,10 @@ extension Gradebook {
     let attempts = Dictionary(grouping: entries) { ManualAssignment.Owner($0.author) }
     let marked = rows.filter { $0.result != nil && (roster == nil || $0.studentIndex != nil) }
     var uploads: [String: FeedbackUpload] = [:]
-    for case (let owner?, let rows) in Dictionary(
-      grouping: marked, by: { $0.grade.map { ManualAssignment.Owner($0.author) } })
-    {
+    let rowsByOwner = Dictionary(grouping: marked) { row in row.grade.map { ManualAssignment.Owner($0.author) } }
+    for case (let owner?, let rows) in rowsByOwner {
       // Canvas only accepts feedback on the latest attempt.
-      guard let grade = rows.max(by: { $0.result ?? 0 <= $1.result ?? 0 })?.grade,
+      guard let grade = rows.max(by: { ($0.result ?? 0) <= ($1.result ?? 0) })?.grade,
         let latest = attempts[owner]?.max(by: { $0.author.isBefore($1.author) })
       else { continue }
       // A submission that the settings assign may have come from another student's account.

@@ -49,11 +49,9 @@ extension GradescopeResults {
       grade.assignmentPoints.map { " The total of \(maximum.compact) is scaled to \($0.compact) points." } ?? ""
     let problem = grade.needsRetry ? "Grading did not finish" : "Your code does not compile with the grader's Swift"
     let notice = grade.isInconclusive ? "\(problem), so this is not a mark; please tell the course staff." : ""
-    return
-      ([notice, labs.joined(separator: "\n"), LabMaxima(of: [grade]).text + scaling] + compiler + [
-        remarks.joined(separator: "\n")
-      ])
-      .filter { !$0.isEmpty }.joined(separator: "\n\n").sanitizedExcerpt
+    let summary = [notice, labs.joined(separator: "\n"), LabMaxima(of: [grade]).text + scaling]
+    let paragraphs = summary + compiler + [remarks.joined(separator: "\n")]
+    return paragraphs.filter { !$0.isEmpty }.joined(separator: "\n\n").sanitizedExcerpt
   }
 }
 

@@ -51,8 +51,8 @@ struct JUnitSuite {
 
   /// The remarks, and the compiler's output.
   private var output: String {
-    (grade.remarks + lab.markNotices + lab.remarks + [lab.compilerOutput ?? ""]).filter { !$0.isEmpty }.joined(
-      separator: "\n")
+    let lines = grade.remarks + lab.markNotices + lab.remarks + [lab.compilerOutput ?? ""]
+    return lines.filter { !$0.isEmpty }.joined(separator: "\n")
   }
 
   private func testCase(_ test: TestGrade) -> Markup {

@@ -15,7 +15,8 @@ struct MarkSummary {
     guard isPercentage else { return grade.total }
     let results = Set(rows.compactMap(\.result))
     if rows.contains(where: \.manual.affectsMark), Set(rows.map(\.result)).count > 1 { return "Individual marks" }
-    return "Mark: \((results.count == 1 ? results.first ?? onTimeResult : onTimeResult).compact) of 100"
+    let sharedResult = results.count == 1 ? results.first : nil
+    return "Mark: \((sharedResult ?? onTimeResult).compact) of 100"
   }
 
   var markup: Markup {

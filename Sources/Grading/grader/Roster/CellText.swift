@@ -20,7 +20,9 @@ extension StringProtocol {
     let text = trimmed
     let decimals = [".0", ".00", ",0", ",00"].first(where: text.hasSuffix) ?? ""
     let digits = text.dropLast(decimals.count).key
-    return digits.isDigits ? String(digits.dropLast().drop { $0 == "0" } + digits.suffix(1)) : key
+    guard digits.isDigits else { return key }
+    // Drop leading zeros, but keep the last digit.
+    return String(digits.dropLast().drop { $0 == "0" } + digits.suffix(1))
   }
 
   var isDigits: Bool { !isEmpty && utf8.allSatisfy { (0x30...0x39).contains($0) } }

@@ -134,8 +134,11 @@ struct RosterColumns {
     return candidates.first { column in
       // A column named "Assignment" may also hold the marks.
       let hasTitles = rows.allSatisfy { $0[column].number == nil && $0[column].key.count > 2 }
-      return isExpected || hasTitles && RosterTerms.assignment.contains(keys[column])
-        || students.contains { Set($0.map { $0[column].groupKey }).subtracting([""]).count > 1 }
+      if isExpected || (hasTitles && RosterTerms.assignment.contains(keys[column])) { return true }
+      return students.contains { rowsOfStudent in
+        let titles = Set(rowsOfStudent.map { $0[column].groupKey }).subtracting([""])
+        return titles.count > 1
+      }
     }
   }
 
@@ -240,39 +243,6 @@ struct RosterColumns {
         return grade.isBlank || grade.number != nil
       }
     }
-  }
-}
-
-extension RosterFile {
-  /// The column that the settings name.
-  func column(_ heading: String) throws -> Int {
-    let exact = headings.indices.filter { headings[$0].trimmed == heading.trimmed }
-    let found = exact.isEmpty ? headings.indices.filter { headings[$0].key == heading.key } : exact
-    guard let column = found.first else { throw missing(heading) }
-    guard found.count == 1 else {
-      throw CommandError.usage("\(name) has \(found.count) columns named \(heading.quoted)")
-    }
-    return column
-  }
-
-  func missing(_ heading: String) -> CommandError {
-    .usage(
-      "the settings name the column \(heading.quoted), but \(name) only has \(listed(headings.map(\.quoted)))"
-        + Spelling.suggestion(for: heading, among: headings).singleLine)
-  }
-
-  /// The column whose heading fits a role, if there is one. Several are refused.
-  fileprivate func onlyColumn(for role: String, where fits: (String) -> Bool) throws -> Int? {
-    let found = headings.indices.filter { fits(headings[$0]) }
-    guard found.count <= 1 else { throw ambiguity(of: found.map { headings[$0] }, for: role) }
-    return found.first
-  }
-
-  fileprivate func ambiguity(of candidates: [String], for role: String) -> CommandError {
-    .usage(
-      "\(name): \(candidates.map(\.quoted).joined(separator: " or ")) may be the \(role) column. Name it in the"
-        + " settings, as in { \"columns\": { \"\(role)\": \(candidates[0].quoted) } }, or use null if there is none"
-    )
   }
 }
 

@@ -108,7 +108,10 @@ struct RosterMatcher {
 
   /// Whether two authors who match the same student may be two people, and no identifier confirms the first.
   private func isAmbiguous(_ author: Attempt, beside other: Attempt) -> Bool {
-    if let account = author.account { return other.account ?? account != account && holders(of: author).isEmpty }
+    if let account = author.account {
+      let accountsDiffer = other.account != nil && other.account != account
+      return accountsDiffer && holders(of: author).isEmpty
+    }
     let name = author.student.lowercased()
     guard other.account == nil, name != other.student.lowercased(), exact[name] == nil else { return false }
     if author.hasUsername, other.hasUsername { return true }
@@ -213,8 +216,9 @@ struct RosterMatcher {
         if owner(ofRepository: name[hyphen...].dropFirst()) != nil { counts[prefix]?.owned += 1 }
       }
     }
-    return counts.filter { $0.value.owned > 0 && $0.value.all * 2 > repositories.count }
-      .max { ($0.value.owned, $1.key.count) < ($1.value.owned, $0.key.count) }?.key
+    let candidates = counts.filter { $0.value.owned > 0 && $0.value.all * 2 > repositories.count }
+    // Of two prefixes with equally many owners, the shorter one wins.
+    return candidates.max { ($0.value.owned, $1.key.count) < ($1.value.owned, $0.key.count) }?.key
   }
 
   private func uniqueMatch(of students: Set<Int>) -> Match {
@@ -232,9 +236,10 @@ extension String {
   func resembles(_ other: String) -> Bool {
     let key = other.key
     let parts = words.filter { $0.utf8.count >= 3 }
-    return keysInAnyOrder.contains(key) || !parts.isEmpty && parts.allSatisfy(key.contains)
-      || other.words.count > 1 && other.words.allSatisfy(words.contains)
-      || filter(\.isASCII).keysInAnyOrder.contains(other.filter(\.isASCII).key)
+    if keysInAnyOrder.contains(key) { return true }
+    if !parts.isEmpty, parts.allSatisfy(key.contains) { return true }
+    if other.words.count > 1, other.words.allSatisfy(words.contains) { return true }
+    return filter(\.isASCII).keysInAnyOrder.contains(other.filter(\.isASCII).key)
   }
 
   /// The keys of a name that starts with any of its words, so that "Abbot, Ada" equals "Ada Abbot".

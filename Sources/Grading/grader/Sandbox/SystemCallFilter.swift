@@ -62,10 +62,9 @@
     /// and would bypass the denylist. The permitted PID is fixed when the filter is built, so a forked child may target
     /// the original process, but not its own PID.
     private static func instructions(on architecture: UInt32) -> [Instruction] {
-      // Offsets in `seccomp_data`. Only the low 32 bits of an argument are loaded, which is the size of a PID.
+      // Offsets in `seccomp_data`.
       let numberOffset: UInt32 = 0
       let architectureOffset: UInt32 = 4
-      let firstArgumentOffset: UInt32 = 16
       // The x32 ABI shares x86-64's architecture value, but sets this bit in its call numbers. Deny all of them.
       let x32Bit: UInt32 = 0x4000_0000
       return [load(architectureOffset), skip(1, ifEqual: architecture), deny, load(numberOffset)]
@@ -75,7 +74,7 @@
           guard let number = call.number else { return [] }
           let allowedPIDs = [UInt32(getpid())] + (call.allowsZeroPID ? [0] : [])
           let checks =
-            [load(firstArgumentOffset)] + allowedPIDs.flatMap { [skip(0, ifEqual: $0, else: 1), allow] } + [deny]
+            [loadArgument(0)] + allowedPIDs.flatMap { [skip(0, ifEqual: $0, else: 1), allow] } + [deny]
           return [skip(0, ifEqual: number, else: checks.count)] + checks
         }
     }
@@ -84,7 +83,7 @@
     private static var commandRules: [Instruction] {
       SystemCall.withCommand.flatMap { call, denied -> [Instruction] in
         guard let number = call.number else { return [] }
-        let checks = [load(16 + 8)] + denied.flatMap { [skip(0, ifEqual: $0, else: 1), deny] } + [allow]
+        let checks = [loadArgument(1)] + denied.flatMap { [skip(0, ifEqual: $0, else: 1), deny] } + [allow]
         return [skip(0, ifEqual: number, else: checks.count)] + checks
       }
     }
@@ -98,7 +97,7 @@
           guard let number = call.number else { return [] }
           // `BPF_JSET`, which tests whether any of these flags is set.
           let hasAnyBit = Instruction(code: 0x45, ifFalse: 1, value: writing)
-          return [skip(0, ifEqual: number, else: 4), load(16 + 8 * flagsArgument), hasAnyBit, deny, allow]
+          return [skip(0, ifEqual: number, else: 4), loadArgument(flagsArgument), hasAnyBit, deny, allow]
         }
     }
 
@@ -108,6 +107,9 @@
 
     /// Loads the 32-bit word at an offset in `seccomp_data`: the call's number, its architecture or an argument.
     private static func load(_ offset: UInt32) -> Instruction { Instruction(code: 0x20, value: offset) }
+
+    /// Loads the low 32 bits of an argument, which is the size of a PID. Arguments take 8 bytes each, from offset 16.
+    private static func loadArgument(_ index: UInt32) -> Instruction { load(16 + 8 * index) }
 
     /// Skips `count` instructions if the loaded word equals `value`, and `other` instructions otherwise (`BPF_JEQ`).
     private static func skip(_ count: Int, ifEqual value: UInt32, else other: Int = 0) -> Instruction {

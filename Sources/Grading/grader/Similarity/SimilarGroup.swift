@@ -38,7 +38,9 @@ struct SimilarGroup {
     let first = pairs[0]
     let percents = pairs.map(\.percent).sorted()
     let names = Set(pairs.flatMap { $0.isReference ? [$0.one] : [$0.one, $0.other] }).sorted().map(\.singleLine)
-    let range = Set([percents[0], percents[percents.count - 1]]).sorted().map(String.init).joined(separator: " to ")
+    let lowest = percents[0]
+    let highest = percents[percents.count - 1]
+    let range = lowest == highest ? "\(lowest)" : "\(lowest) to \(highest)"
     let size = pairs.count == 1 ? "\(first.shared) of \(first.of) fingerprints" : counted(names.count, "submission")
     return
       "  Lab \(first.lab)\(first.isReference ? ", like \(first.other)" : ""): \(listed(names)): \(range) % (\(size))"

@@ -81,8 +81,10 @@ struct Workbook {
 
   /// The position of a cell such as `AB12`. Columns count from 0.
   private static func position(of reference: Substring) -> (column: Int, line: Int)? {
-    let letters = reference.utf8.prefix { (65...90).contains($0) }
+    let alphabet = UInt8(ascii: "A")...UInt8(ascii: "Z")
+    let letters = reference.utf8.prefix(while: alphabet.contains)
     guard (1...3).contains(letters.count), let line = Int(reference.dropFirst(letters.count)) else { return nil }
-    return (letters.reduce(0) { $0 * 26 + Int($1) - 64 } - 1, line)
+    let columnNumber = letters.reduce(0) { number, letter in number * 26 + Int(letter - alphabet.lowerBound) + 1 }
+    return (columnNumber - 1, line)
   }
 }

@@ -38,7 +38,7 @@ struct Attempt: Codable, Hashable {
     if hasSource(of: other), (number, changed) != (other.number, other.changed) {
       return (number, changed) < (other.number, other.changed)
     }
-    guard received == other.received else { return received ?? 0 < other.received ?? 0 }
+    guard received == other.received else { return (received ?? 0) < (other.received ?? 0) }
     // The date of a file from a learning system is only that of its download.
     return [self, other].allSatisfy { $0.account == nil && $0.number == 0 } && changed < other.changed
   }

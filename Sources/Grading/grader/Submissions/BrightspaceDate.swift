@@ -11,11 +11,13 @@ struct BrightspaceDate {
   /// Nil unless the month has its English name.
   init?(_ text: Substring) {
     let pattern = /(?:(\d\d?) )?([a-z]{3,}) (?:(\d\d?) )?(\d{4}) (\d\d?) ?(\d\d)(?: ?([ap]) ?m)?(?: .*)?/
-    guard let date = text.words.joined(separator: " ").wholeMatch(of: pattern),
-      let month = Self.months.firstIndex(where: { $0.hasPrefix(date.2) }), let day = Int(date.1 ?? date.3 ?? ""),
-      let year = Int(date.4), var hour = Int(date.5), let minute = Int(date.6)
+    guard let date = text.words.joined(separator: " ").wholeMatch(of: pattern) else { return nil }
+    let (_, dayBeforeMonth, monthName, dayAfterMonth, yearText, hourText, minuteText, halfOfDay) = date.output
+    guard let month = Self.months.firstIndex(where: { $0.hasPrefix(monthName) }),
+      let day = Int(dayBeforeMonth ?? dayAfterMonth ?? ""),
+      let year = Int(yearText), var hour = Int(hourText), let minute = Int(minuteText)
     else { return nil }
-    if let half = date.7 { hour = hour % 12 + (half == "p" ? 12 : 0) }
+    if let halfOfDay { hour = hour % 12 + (halfOfDay == "p" ? 12 : 0) }
     number = [year, month + 1, day, hour, minute].reduce(0) { $0 * 100 + $1 }
   }
 }

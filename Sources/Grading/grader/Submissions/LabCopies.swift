@@ -37,8 +37,10 @@ struct LabCopies {
     let archives = files.filter {
       !$0.path.isSwift && Submission.archiveExtension(of: URL(filePath: $0.path.name)) != nil
     }
-    .enumerated().filter { $0.offset >= Self.maxOpenedArchives || Self.mayContainLab($0.element.entry) }
-    let copies = Self.folders(of: files.map(\.path).filter(\.isSwift)) + archives.map(\.element.path.components)
+    let labArchives = archives.enumerated().filter { index, archive in
+      index >= Self.maxOpenedArchives || Self.mayContainLab(archive.entry)
+    }
+    let copies = Self.folders(of: files.map(\.path).filter(\.isSwift)) + labArchives.map(\.element.path.components)
     let current = copies.filter { !$0.contains(where: Self.isBackup) }
     let authors = Dictionary(grouping: current.isEmpty ? copies : current) { $0.compactMap(Self.author) }
     // One copy nested in another is a backup under any name. Two may be students beside a stray lab.

@@ -35,8 +35,8 @@ extension SubmissionOrigin {
 
   /// Whether the contents of a manifest hide what `lab submit` showed. A newer version may have changed its format.
   static func isDamaged(_ manifest: Data) -> Bool {
-    CourseVersion(recordedIn: manifest) ?? .current <= .current
-      && (try? JSONDecoder().decode(Results.self, from: manifest)) == nil
+    let version = CourseVersion(recordedIn: manifest) ?? .current
+    return version <= .current && (try? JSONDecoder().decode(Results.self, from: manifest)) == nil
   }
 
   /// Reads the outermost record of an archive or a repository; nil if the submission has only lab files.

@@ -12,41 +12,47 @@ struct UploadName {
   /// Nil if no learning system gives such a name.
   init?(_ name: String) {
     if let brightspace = name.wholeMatch(of: Self.brightspace) {
+      let (_, prefix, account, student, date, fileName) = brightspace.output
       attempt = Attempt(
-        student: String(brightspace.3), account: String(brightspace.2),
-        number: BrightspaceDate(brightspace.4)?.number ?? 0, origin: .brightspace)
-      upload = String(brightspace.1)
-      file = String(brightspace.5 ?? "")
+        student: String(student), account: String(account),
+        number: BrightspaceDate(date)?.number ?? 0, origin: .brightspace)
+      upload = String(prefix)
+      file = String(fileName ?? "")
     } else if let moodle = name.wholeMatch(of: /(([^_]+)(?:_(\d+))?_assignsubmission_(file|onlinetext))(?:_(.*))?/) {
+      let (_, prefix, student, account, kind, fileName) = moodle.output
       // Online text counts as an earlier attempt than the files. The default group has no number.
       attempt = Attempt(
-        student: String(moodle.2), account: moodle.3.map(String.init), number: moodle.4 == "onlinetext" ? -1 : 0)
-      upload = String(moodle.1)
-      file = String(moodle.5 ?? "")
+        student: String(student), account: account.map(String.init), number: kind == "onlinetext" ? -1 : 0)
+      upload = String(prefix)
+      file = String(fileName ?? "")
     } else if let anonymous = name.wholeMatch(of: /((LATE_)?(anon_[A-Za-z0-9]{5}))_(\d{3,})_(.+)/) {
-      attempt = Attempt(student: String(anonymous.3), isLate: anonymous.2 != nil, number: Int(anonymous.4) ?? 0)
-      upload = String(anonymous.1)
-      file = String(anonymous.5)
+      let (_, prefix, lateMarker, student, fileID, fileName) = anonymous.output
+      attempt = Attempt(student: String(student), isLate: lateMarker != nil, number: Int(fileID) ?? 0)
+      upload = String(prefix)
+      file = String(fileName)
     } else if let canvas = name.wholeMatch(of: Self.canvas), !canvas.6.starts(with: /attempt_\d{4}(-\d\d){5}/) {
+      let (_, prefix, student, lateMarker, account, fileID, fileName) = canvas.output
       // A later file has a higher number. A text entry or a link has none, and counts as the earliest attempt.
       attempt = Attempt(
-        student: String(canvas.2), account: String(canvas.4), isLate: canvas.3 != nil,
-        number: canvas.5.flatMap { Int($0) } ?? 1)
-      upload = String(canvas.1)
-      file = String(canvas.6)
+        student: String(student), account: String(account), isLate: lateMarker != nil,
+        number: fileID.flatMap { Int($0) } ?? 1)
+      upload = String(prefix)
+      file = String(fileName)
     } else if let blackboard = name.wholeMatch(of: /((.+?_.+?)_attempt_(\d{4}-[-\d]+))(?:[_.](.*))?/)
       ?? name.wholeMatch(of: /((.+?_.+?)_attempt_([-\d]+))(?:[_.](.*))?/)
     {
+      let (_, prefix, stem, date, fileName) = blackboard.output
       // One name does not show where the username starts. `BlackboardNames` corrects this reading.
       attempt = Attempt(
-        student: String(blackboard.2.split(separator: "_").last ?? ""),
-        number: Int(blackboard.3.replacing("-", with: "")) ?? 0)
-      upload = String(blackboard.1)
-      file = String(blackboard.4 ?? "")
+        student: String(stem.split(separator: "_").last ?? ""),
+        number: Int(date.replacing("-", with: "")) ?? 0)
+      upload = String(prefix)
+      file = String(fileName ?? "")
     } else if let autolab = name.wholeMatch(of: /(([^@\s]+@[^@\s_]+)_(\d+))_(.+)/) {
-      attempt = Attempt(student: String(autolab.2), number: Int(autolab.3) ?? 0)
-      upload = String(autolab.1)
-      file = String(autolab.4)
+      let (_, prefix, email, version, fileName) = autolab.output
+      attempt = Attempt(student: String(email), number: Int(version) ?? 0)
+      upload = String(prefix)
+      file = String(fileName)
     } else if name.wholeMatch(of: /submission_\d+/) != nil {
       // A folder of a Gradescope export.
       attempt = Attempt(student: name)

@@ -21,7 +21,9 @@ extension SubmissionGrader {
       if version == nil, hasLastOldLab, !LabVersion.firstLabs.contains(target.lesson.number) {
         return withhold(target, "written for course version 1, which ends with lab 6. Grade it with --labs 1-6")
       }
-      if version != nil, Set(target.submittedLessons.compactMap { versions[$0] }.map { $0 == .first }).count > 1 {
+      let usedVersions = target.submittedLessons.compactMap { versions[$0] }
+      if version != nil, usedVersions.contains(where: { $0 == .first }), usedVersions.contains(where: { $0 != .first })
+      {
         return withhold(target, "its labs were written for different versions of the course")
       }
       let grade = try oldGrades[target] ?? gradeCurrent(target)
