@@ -27,7 +27,8 @@ struct GroupConnections: Hashable, Sendable {
     // Every server gets a turn, and the timeout can double a few times. Redirects count as attempts too.
     var settings = settings
     settings.attempts = servers.count + 3
-    (active, clientNumber) = (servers, nil)
+    active = servers
+    clientNumber = nil
     _ = forward(clients[servers, default: Client(of: servers, settings)].call(request.bytes), into: &effects)
   }
 

@@ -37,8 +37,9 @@ public struct ShardClient: ServiceClient {
     let taken: ServerSet
 
     func refusal(ifAnsweredBy voters: ServerSet) -> String? {
-      let (strangers, shared) = (group.servers.subtracting(voters), voters.intersection(taken))
-      guard strangers.isEmpty else { return "the group that answered has the voters \(voters), but not \(strangers)" }
+      let nonvoters = group.servers.subtracting(voters)
+      let shared = voters.intersection(taken)
+      guard nonvoters.isEmpty else { return "the group that answered has the voters \(voters), but not \(nonvoters)" }
       return shared.isEmpty ? nil : "the servers \(group.servers) are in one group with \(shared), which is in use"
     }
   }
@@ -144,7 +145,10 @@ public struct ShardClient: ServiceClient {
       if case .registered(let caller)? = reply { lastCall = CallID(caller: caller, sequence: 0) }
       return firstStep()
     case .routing(var router):
-      defer { (activity, routes) = (.routing(router), router.routes) }
+      defer {
+        activity = .routing(router)
+        routes = router.routes
+      }
       return router.step(after: reply)
     case .moving(var mover):
       let next = mover.step(after: reply)

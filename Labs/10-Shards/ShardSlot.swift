@@ -69,7 +69,8 @@ extension ShardSlot: ShardValue {
 
   package init(from reader: inout ByteReader) throws(Undecodable) {
     let status = try SlotStatus(from: &reader)
-    (state, version) = (status.state, status.version)
+    state = status.state
+    version = status.version
     contents = try ShardContents(serialized: try reader.block())
   }
 }

@@ -78,7 +78,10 @@ public struct FollowedLeader: Hashable, Sendable {
   public let term: Term
 
   /// Creates a value for the leader of `term`.
-  public init(_ id: ServerID, in term: Term) { (self.id, self.term) = (id, term) }
+  public init(_ id: ServerID, in term: Term) {
+    self.id = id
+    self.term = term
+  }
 }
 
 extension StateMachine {

@@ -190,7 +190,8 @@ public struct ReadingServer<Machine: ReadableMachine, Server: LeadershipTransfer
   }
 
   private func respond(_ answer: Response.Answer, to read: PendingRead, into effects: inout Effects) {
-    let (voters, index) = (service.configuration.voters, service.configurationIndex)
+    let voters = service.configuration.voters
+    let index = service.configurationIndex
     effects.respond(Response(to: read.id.number, answer, members: voters, asOf: index), to: read.id.client)
   }
 
