@@ -153,9 +153,9 @@ struct OutcomeTests {
   func lostResult(disconnects: Bool) async throws {
     let server = try ScriptedServer()
     let change = server.requestAdditionFromClient(of: 2)
-    #expect(try await server.nextAdminCommand(reportingVoters: [1]) == ["ADD", "2"])
+    #expect(try await server.nextAdminCommand(answeringStatusWith: [1]) == ["ADD", "2"])
     if disconnects { server.disconnect() }
-    try await server.refuseAdminCommands(reportingVoters: [1, 2])
+    try await server.refuseChanges(answeringStatusWith: [1, 2])
     try await change.value
   }
 
@@ -164,10 +164,10 @@ struct OutcomeTests {
     let server = try ScriptedServer()
     let change = server.requestAdditionFromClient(of: 2)
     for result in [AdminResult.unknown("deposed"), .failed("no"), .tooEarly("no leader")] {
-      #expect(try await server.nextAdminCommand(reportingVoters: [1]) == ["ADD", "2"])
+      #expect(try await server.nextAdminCommand(answeringStatusWith: [1]) == ["ADD", "2"])
       server.send(.adminResult(result, to: 1))
     }
-    #expect(try await server.nextAdminCommand(reportingVoters: nil) == ["STATUS"])
+    #expect(try await server.nextAdminCommand() == ["STATUS"])
     change.cancel()
     await #expect(throws: RaftError.outcomeUnknown(.cancelled)) { try await change.value }
   }
@@ -176,7 +176,7 @@ struct OutcomeTests {
   func pausedServer() async throws {
     let server = try ScriptedServer()
     let change = server.requestAdditionFromClient(of: 2)
-    for _ in 1...2 { #expect(try await server.nextAdminCommand(reportingVoters: nil) == ["STATUS"]) }
+    for _ in 1...2 { #expect(try await server.nextAdminCommand() == ["STATUS"]) }
     change.cancel()
     await #expect(throws: RaftError.notExecuted(.cancelled)) { try await change.value }
   }
@@ -185,9 +185,9 @@ struct OutcomeTests {
   func lostStatus() async throws {
     let server = try ScriptedServer()
     let status = Task { [client = server.client] in try await client.status(of: 1, timeout: TestService.timeout) }
-    _ = try await server.nextAdminCommand(reportingVoters: nil)
+    _ = try await server.nextAdminCommand()
     server.disconnect()
-    try await server.refuseAdminCommands(reportingVoters: [1, 2])
+    try await server.refuseChanges(answeringStatusWith: [1, 2])
     #expect(try await status.value.voters == [1, 2])
   }
 }

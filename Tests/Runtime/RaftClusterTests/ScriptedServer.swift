@@ -65,7 +65,7 @@ final class ScriptedServer {
   }
 
   /// Waits for an admin command. If `voters` is given, it answers and skips status requests.
-  func nextAdminCommand(reportingVoters voters: ServerSet?) async throws -> [String] {
+  func nextAdminCommand(answeringStatusWith voters: ServerSet? = nil) async throws -> [String] {
     try await next { frame in
       guard case .adminCommand(let arguments, _, _) = frame else { return nil }
       guard arguments == ["STATUS"], let voters else { return arguments }
@@ -80,8 +80,8 @@ final class ScriptedServer {
     send(.adminResult(.done(fields + "leader:S1\nconfiguration:\(voters)"), to: 1))
   }
 
-  /// Refuses every admin command until the client has no call left.
-  func refuseAdminCommands(reportingVoters voters: ServerSet) async throws {
+  /// Answers status requests, and refuses every other admin command, until the client has no call left.
+  func refuseChanges(answeringStatusWith voters: ServerSet) async throws {
     try await waitUntil {
       _ = try poll { frame -> Never? in
         guard case .adminCommand(let arguments, _, _) = frame else { return nil }

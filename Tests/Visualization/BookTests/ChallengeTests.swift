@@ -32,7 +32,7 @@ struct ChallengeTests {
     return playground
   }
 
-  @Test("each scenario has a flaw, and each flaw a scenario")
+  @Test("each challenge file has a flaw, and each flaw a challenge file")
   func pairs() throws { #expect(try BookTests.challenges.get().map(\.name).sorted() == Self.names.sorted()) }
 
   @Test("the solution wins with its last move, and does not win against the correct servers", arguments: names)
@@ -102,7 +102,7 @@ struct ChallengeTests {
     }
   }
 
-  @Test("links of format 1 still win, including other schedules than the stored solutions")
+  @Test("URLs of format 1 still win, including other schedules than the stored solutions")
   func links() throws {
     let fixture = try Checkout.repository.text(of: "Tests/Visualization/ViewerTests/Fixtures/challenge-links-1.txt")
     let links = fixture.matches(of: /challenge=(.+)&v=1&moves=(.+)/)
@@ -114,7 +114,7 @@ struct ChallengeTests {
   }
 
   @Test(
-    "an incomplete scenario is refused with its path and the cause",
+    "an incomplete challenge file is refused with its path and the cause",
     arguments: [
       ("## Hint 2", "## Tip", "## Hint 2"), ("easy", "simple", "easy, medium or hard"), ("- Controls", "-", "Controls"),
       ("Election Safety", "Safety", "a known rule"), ("hole 1.5", "there", "a hole or a type"),

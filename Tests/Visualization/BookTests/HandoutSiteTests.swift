@@ -33,7 +33,7 @@ struct HandoutSiteTests {
     // The site is slow to generate, so all checks share it.
     expectOnlyReleasedPages(in: pages)
     expectLabStartsAtLesson2(in: pages)
-    expectScenarioCodeOnlyForLesson1(in: pages, of: repository)
+    expectExecutedCodeOnlyForLesson1(in: pages, of: repository)
     expectChallengesOnlyForLesson1(in: pages, of: repository)
     for privateType in ["StudentsOwn", "HiddenExam"] { #expect(pages.names(containing: privateType).isEmpty) }
     expectNoLeaks(of: solution.map(\.text), in: pages, of: repository)
@@ -61,7 +61,7 @@ struct HandoutSiteTests {
     #expect(setupPages.allSatisfy { $0.html.containsBytes("lab start 2") })
   }
 
-  private func expectScenarioCodeOnlyForLesson1(in pages: [SitePage], of repository: Handout) {
+  private func expectExecutedCodeOnlyForLesson1(in pages: [SitePage], of repository: Handout) {
     #expect(!repository.files.contains { $0.path.hasPrefix("\(ScenarioFile.recordingFolder)/3-") })
     let codeFiles = repository.files.map(\.path).filter { $0.hasPrefix(ScenarioFile.codeFolder) }
     #expect(codeFiles == ["1-even-partition", "1-split-vote"].map { "\(ScenarioFile.codeFolder)/\($0).json" })
@@ -77,7 +77,7 @@ struct HandoutSiteTests {
   }
 
   private func expectNoLeaks(of solutions: [String], in pages: [SitePage], of repository: Handout) {
-    // Supporting code is large, and `HandoutTests` checks the files that its pages show.
+    // The modules outside the lessons are large, and `HandoutTests` checks the files that their pages show.
     let check = LeakCheck(of: solutions, given: repository.labs)
     let texts = pages.filter { $0.name.hasPrefix("lesson-") }
       .map { Handout.File(path: $0.name, text: $0.html[...].plainText) }

@@ -5,9 +5,9 @@ import Testing
 
 @testable import book
 
-@Suite("The README's picture", .deadline)
+@Suite("The README's animation", .deadline)
 struct PictureTests {
-  @Test("the committed picture is the generated one")
+  @Test("the committed animation is the generated one")
   func isCurrent() throws {
     let path = "Notes/images/cluster.svg"
     let isCurrent = try Checkout.repository.text(of: path) == ClusterPicture(in: .repository).svg

@@ -36,7 +36,7 @@ struct SharedKeyTests {
   @Test("a key has the same effect in both", arguments: cases)
   func sameEffect(keys: [Key], expected: Outcome) throws {
     var demo = try Demo(Scene.tour(of: 2), of: 2, servers: 5, seed: 1)
-    try demo.skip()
+    try demo.skip()  // Runs the first scene to its end.
     let inDemo = try outcome(of: keys, on: demo) {
       try #require($0.demoCluster.cluster as? Playground<Lesson2Server>).cluster
     }
@@ -45,7 +45,7 @@ struct SharedKeyTests {
       test: "Tests/example", absent: [], makeCluster: { CheckedCluster(of: $0.servers, seed: $0.seed, trace: $1) }
     ) { try $0.awaitLeader() }
     var replay = RunPlayer(scenario, Run(servers: 5, seed: 1), customCommands: [.propose])
-    replay.press(.nextScene)
+    replay.press(.nextScene)  // A replay has one scene, so this runs it to its end.
     let inReplay = try outcome(of: keys, on: replay) { $0.cluster }
 
     #expect(inDemo == expected)

@@ -1,6 +1,8 @@
 import Availability
 import Checkers
 import KeyValue
+import LabSuite
+import LogReplication
 import Simulator
 import TestTraits
 import Testing
@@ -25,6 +27,21 @@ struct FormerNameTests {
     #expect(DiskImage(kept: PersistentState(term: 4)).kept.term == 4 && Index(5).place == 5)
     #expect(StoreCommand.longestKey == 1 << 10 && StoreCommand.longestValue == 1 << 20)
     #expect(Compaction.largestSnapshot == Compaction.maxSnapshotSize && Tenure.self == LeaderState.self)
+  }
+
+  /// CI treats warnings as errors, so this also checks that these names cause none.
+  @Test("a student's test can still drive a cluster with the former names of the test helpers")
+  func testHelpers() throws {
+    var cluster = CheckedCluster<ReplicatingServer>(of: 3, link: inOrder, seed: 1)
+    try cluster.startAll()
+    try cluster.elect(1, with: [2])
+
+    try cluster.store(1, from: 1, at: 2)
+    _ = try cluster.converse(1, with: 3)
+    for follower in noted([2, 3] as [ServerID]) { #expect(cluster.terms(follower) == [1]) }
+
+    let step = try cluster.inject(cluster.request(of: 2, last: .origin), from: 3, to: 2)
+    #expect(step.verdict == "refused")
   }
 
   @Test("the simulator's former methods still act on the cluster")

@@ -40,6 +40,8 @@ struct TopologyTests {
     try note.checkTable(header: header, rows: rows)
   }
 
+  /// braft's documentation compares four ways to replicate a client's write, and calls them *replication models*.
+  /// Unlike the topologies above, they are simulated with a client and with disks.
   @Test("the table of braft's models in benchmarks.md matches the measured figures")
   func modelFigures() throws {
     func row<Model: ReplicationModel>(_ name: String, _: Model.Type) throws -> String {
