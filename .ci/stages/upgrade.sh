@@ -71,7 +71,7 @@ step "A design that only newer tests cap is listed for review, and an older lab 
 cd "$CI_WORK/$fourth/package"
 ../lab start 3 --open
 rm Labs/3-Persistence/Open/*.swift
-cp Tests/Grading/Fixtures/OtherDesigns/3-Persistence/*.swift Labs/3-Persistence/Open
+cp Tests/Grading/OtherDesigns/3-Persistence/*.swift Labs/3-Persistence/Open
 ../lab submit 3 --output "$CI_WORK/capped.zip"
 cd "$course"
 expect 0 "capped, but written for version 4" lab grade "$CI_WORK/capped.zip" --labs 3 --seed-base 5 \
