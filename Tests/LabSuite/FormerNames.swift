@@ -6,7 +6,7 @@ import Vocabulary
 
 /// The former name of `tracked(_:file:line:)`.
 @available(swift, deprecated: 7, renamed: "tracked(_:file:line:)")
-public func noted<Cases: Sequence>(_ cases: Cases, file: String = #filePath, line: Int = #line) -> TrackedCases<Cases> {
+public func noted<Cases: Sequence>(_ cases: Cases, file: String = #filePath, line: Int = #line) -> Noted<Cases> {
   tracked(cases, file: file, line: line)
 }
 
