@@ -39,6 +39,7 @@ extension Scenarios where Server: Reconfigurable {
         }
 
         try cluster.requestEach(changes, reaching: [1, 2, 4, 5])
+        try cluster.checkSafetyOnCopy { try $0.requestEachWithUncommittedEntry(changes) }
         try cluster.checkSafetyOnCopy { try $0.interruptCatchUp() }
         try cluster.checkSafetyOnCopy { try $0.requestEachAfterReelection(changes) }
 
@@ -67,6 +68,13 @@ extension CheckedCluster where Server: Reconfigurable {
         try cluster.deliverMessages(within: group)
       }
     }
+  }
+
+  /// S1 has a command to commit, but reaches only S4 and S5. The three are a majority of the five servers, but not of
+  /// the current voters, so S1 must not count S4 and S5 while they catch up.
+  fileprivate mutating func requestEachWithUncommittedEntry(_ changes: [MembershipChange]) throws {
+    try propose(command("uncommitted"), to: 1)
+    try requestEach(changes, reaching: [1, 4, 5])
   }
 
   /// S1 is deposed while it adds S4, and is elected again after S2 has changed the voters. The configuration that it
