@@ -1,3 +1,4 @@
+import Foundation
 import TestTraits
 import Testing
 import Vocabulary
@@ -45,6 +46,8 @@ struct NoLeaderTests {
     let client = try cluster.connect(to: 1)
     client.sendWithoutReading("INCR n", times: 1000)
     try cluster.run(until: { client.pollReplyCount() > 0 }, "the first timeout")
+    // The server stalls for longer than the pause that ends a pipeline. That is not a pause by the client.
+    Thread.sleep(forTimeInterval: 0.1)
 
     // Only the code that serves Redis clients runs here, so no further call can time out.
     let clients = try #require(cluster.nodes[1]).clients
@@ -56,7 +59,16 @@ struct NoLeaderTests {
     try cluster.run(until: { client.pollReplyCount() == 1000 }, "the other replies")
     #expect(Set(client.takeReplies()) == ["-ERR \(StoreFailure.noLeader)"])
 
+    // After a pause by the client, a command is sent, and has a timeout of its own.
+    Thread.sleep(forTimeInterval: 0.1)
+    try #require(clients.deadline == nil)
+    client.send("GET n")
+    try cluster.run(until: { client.pollReplyCount() > 0 || clients.deadline != nil }, "the next command")
+    #expect(clients.deadline != nil, "Expected the command to wait for a leader.")
+
     for id in [2, 3] as [ServerID] { try cluster.start(id) }
+    try cluster.run(until: { client.pollReplyCount() > 0 }, "its reply")
+    _ = client.takeReply()
     try cluster.run(until: { try cluster.reply(to: "GET n", of: client) == "$-1" }, "a successful read")
   }
 }

@@ -8,7 +8,8 @@ final class RedisClients {
     let session: RedisSession
     var isQueued = false
     var memory = 0
-    /// Until when its commands fail at once without a leader, because they are the rest of a pipeline that timed out.
+    /// While this is set, its commands fail at once without a leader, because they are the rest of a pipeline that
+    /// timed out. The pipeline ends at this time, unless commands are still buffered.
     var failsUntil: MonotonicInstant?
 
     init(_ session: RedisSession) { self.session = session }
@@ -154,12 +155,14 @@ final class RedisClients {
   private func serve(_ client: Client) {
     let session = client.session
     client.isQueued = false
+    if let end = client.failsUntil, end <= .now, !session.hasMoreCommands { client.failsUntil = nil }
     switch session.takeTurn() {
-    case .store? where client.failsUntil.map { .now < $0 } == true && !hasLeader(session.group):
+    case .store? where client.failsUntil != nil && !hasLeader(session.group):
       session.complete(.refused(StoreFailure.noLeader))
       client.failsUntil = .now + Self.idleTime
       enqueue(client)
     case .store(let pipeline)?:
+      client.failsUntil = nil
       let batchers = pipeline.commands.allSatisfy(\.isRead) ? reads : writes
       batchers[session.group].add(StoreWork(pipeline: pipeline, client: session.id))
     case .admin(let command)?: queuedAdminCommands.append((command, session.group, session.id))
@@ -262,7 +265,7 @@ final class RedisClients {
     guard !outcomes.isEmpty, !hasLeader(batcher.group) else { return complete(outcomes) }
     let all = outcomes + batcher.takeWaitingClients().map { ($0, .refused(StoreFailure.noLeader)) }
     for (id, _) in all where clients[id]?.session.hasMoreCommands == true {
-      clients[id]?.failsUntil = .now + .seconds(1)
+      clients[id]?.failsUntil = .now + Self.idleTime
     }
     complete(all)
   }
