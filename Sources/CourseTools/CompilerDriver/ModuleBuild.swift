@@ -94,6 +94,13 @@ extension ModuleBuild {
     return swiftc + mode + common + module.options + module.settings + searchPaths
   }
 
+  /// The same command for the compiler's frontend, which can compile one file of a module. It rejects the options that
+  /// only the driver knows, and must be told where the toolchain's macros are.
+  package func frontendCommand(for module: Module) -> [String] {
+    let options = command(for: module).dropFirst().filter { $0 != "-Xfrontend" && !$0.hasPrefix("-index-") }
+    return [swiftc[0], "-frontend"] + options + toolchain.macroOptions
+  }
+
   /// Compiles a module into the top layer, as one unoptimized object file, and returns that file.
   @discardableResult
   package func compile(_ module: Module, options: [String] = [], with runner: inout CompilerRunner) throws -> URL {

@@ -150,6 +150,19 @@ extension Toolchain {
     #endif
   }
 
+  /// The options with which the compiler's frontend finds the toolchain's macros. `swiftc` adds them by itself.
+  package var macroOptions: [String] {
+    #if os(macOS)
+      let server = "swift/host/libSwiftInProcPluginServer.dylib"
+    #else
+      let server = "swift/host/libSwiftInProcPluginServer.so"
+    #endif
+    return [
+      "-in-process-plugin-server-path", libraries.appending(path: server).path,
+      "-plugin-path", libraries.appending(path: "swift/host/plugins").path,
+    ]
+  }
+
   /// The path that `xcrun` prints; nil if it fails or is not installed.
   private static func xcrun(_ arguments: String...) -> URL? {
     guard let xcrun = onPath("xcrun"), let path = try? ChildProcess.output(of: xcrun, arguments) else { return nil }

@@ -87,6 +87,37 @@ struct ModuleCompilerTests {
       let texts = [Self.editedPath: original.replacing("{ 1 }", with: "{ 2 + Context.depth }")]
       try compiler.build(build.module("print-b"), with: texts, to: package.url("program"))
       #expect(try output(of: package.url("program")) == "12")
+      #expect(package.files(in: "worker/products", endingIn: ".o") == ["A/A.o"])
+    }
+  }
+
+  @Test("with the course's own manifest, an edit in a function body recompiles only its file")
+  func realManifest() throws {
+    try withCheckout(of: []) { scratch in
+      // `Bytes` has the same compiler settings as the lessons, and no dependencies to build first.
+      let build = try ModuleBuild(
+        ["Bytes"], of: .repository, environment: PackageBuild.inheritedEnvironment, in: scratch.subfolder("built"))
+      let path = "\(Layout.folder(of: "Bytes"))/ByteReader.swift"
+      var compiler = ModuleCompiler(above: build, of: .repository, in: scratch.subfolder("worker"))
+      let text = try Checkout.repository.text(of: path)
+      let edited = text.replacing("defer { offset = all.count }", with: "defer { offset = all.count - 1 }")
+      try #require(edited != text)
+      try compiler.compile(build.modules, with: [path: edited])
+      #expect(scratch.files(in: "worker/products", endingIn: ".o") == ["Bytes/ByteReader.o"])
+    }
+  }
+
+  @Test("an option that the compiler's frontend rejects stops the command, instead of recompiling the module")
+  func rejectedOption() throws {
+    try withPackage { package in
+      let manifest = try package.text(of: "Package.swift")
+      try package.write(manifest.replacing(#""-O""#, with: #""-O", "-no-static-stdlib""#), to: "Package.swift")
+      let build = try build(package)
+      var compiler = ModuleCompiler(above: build, of: package, in: package.subfolder("worker"))
+      let error = #expect(throws: CommandError.self) {
+        try compiler.build(build.module("print-b"), with: [Self.editedPath: Self.original], to: package.url("program"))
+      }
+      #expect(error?.message.contains("-no-static-stdlib") == true)
     }
   }
 
