@@ -164,7 +164,7 @@ package final class ServerProcess: Sendable {
     while true {
       let wait = max(.zero, clock.nextSample - .now)
       // `poll` returns 0 on timeout and -1 if a signal interrupts it. In both cases there is nothing to read yet.
-      let isReadable = poll(&file, 1, Int32(wait.components.attoseconds / 1_000_000_000_000_000) + 1) > 0
+      let isReadable = poll(&file, 1, Int32(wait / .milliseconds(1)) + 1) > 0
       if isReadable, wait > .zero { return nil }
       let status = ProcessStatus(of: process.processIdentifier)
       // A process that has responded sleeps until the next call.

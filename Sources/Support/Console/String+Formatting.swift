@@ -1,5 +1,7 @@
 // Helpers that format text for a terminal: splitting lines, wrapping, padding, and English lists and plurals.
 
+import Foundation
+
 extension String {
   /// The lines of the text, split at LF or CRLF. A final line ending does not start another line.
   package var lines: [Substring] {
@@ -75,8 +77,7 @@ package func counted(_ number: Int, _ singular: String, _ plural: String? = nil)
 extension Double {
   /// The number with two decimal places, regardless of locale.
   package var twoDecimals: String {
-    guard let hundredths = Int(exactly: (self * 100).rounded()) else { return "\(self)" }
-    let rest = hundredths % 100
-    return "\(hundredths / 100).\(rest < 10 ? "0" : "")\(rest)"
+    // Marks round half up, but the format alone would round half to even. Adding zero removes the sign of -0.
+    String(format: "%.2f", (self * 100).rounded() / 100 + 0)
   }
 }

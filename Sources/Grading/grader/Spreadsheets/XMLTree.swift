@@ -5,6 +5,8 @@ import Foundation
 #endif
 
 /// An XML element with its descendants. Namespace prefixes are dropped from all names.
+///
+/// On Linux, `XMLDocument` accepts malformed XML and crashes on an empty file, so this uses `XMLParser`.
 struct XMLTree {
   fileprivate(set) var name = ""
   fileprivate(set) var attributes: [String: String] = [:]

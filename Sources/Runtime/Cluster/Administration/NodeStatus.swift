@@ -130,7 +130,7 @@ extension NodeStatus.Value {
   fileprivate var json: String {
     switch self {
     case .number(let number): "\(number)"
-    case .text(let text): "\"\(text.jsonEscaped)\""
+    case .text(let text): text.jsonQuoted
     }
   }
 }

@@ -1,3 +1,5 @@
+import Foundation
+
 /// Serves the status over HTTP/1.1: HTML at `/`, JSON at `/status.json`, Prometheus metrics at `/metrics`, and a
 /// check for load balancers at `/health`.
 ///
@@ -101,13 +103,15 @@ struct StatusServer {
   }
 
   private func response(to requestLine: [String], _ source: Source) -> Response {
-    guard (2...3).contains(requestLine.count), requestLine.count == 2 || requestLine[2].hasPrefix("HTTP/") else {
+    guard (2...3).contains(requestLine.count), requestLine.count == 2 || requestLine[2].hasPrefix("HTTP/"),
+      let target = URLComponents(string: requestLine[1])
+    else {
       return Response(status: "400 Bad Request", body: "The request line is malformed.\n")
     }
     guard requestLine[0] == "GET" || requestLine[0] == "HEAD" else {
       return Response(status: "405 Method Not Allowed", body: "Only GET and HEAD are supported.\n")
     }
-    let (path, query) = Self.parse(target: requestLine[1])
+    let path = target.path.isEmpty ? "/" : target.path
     if path == "/metrics" {
       let text = Metrics(of: source.status(groups)).text
       return Response(status: "200 OK", contentType: "text/plain; version=0.0.4; charset=utf-8", body: text)
@@ -115,7 +119,7 @@ struct StatusServer {
     guard ["/", "/status.json", "/health"].contains(path) else {
       return Response(status: "404 Not Found", body: "Not found. Try /, /status.json, /metrics or /health.\n")
     }
-    let values = Set(query.filter { $0.name == "group" }.map(\.value))
+    let values = Set((target.queryItems ?? []).filter { $0.name == "group" }.map { $0.value ?? "" })
     guard values.count <= 1, let group = GroupID(values.first ?? "0") else {
       return Response(status: "400 Bad Request", body: "The group parameter must be a single number.\n")
     }
@@ -129,19 +133,5 @@ struct StatusServer {
     return path == "/"
       ? Response(status: "200 OK", contentType: "text/html; charset=utf-8", body: status.html(group, of: groups))
       : Response(status: "200 OK", contentType: "application/json", body: status.json)
-  }
-
-  /// Splits a request target, which may be a whole URL, into its decoded path and query parameters.
-  private static func parse(target: String) -> (path: String, query: [(name: String, value: String)]) {
-    var rest = target[...]
-    if let scheme = ["http://", "https://"].first(where: target.lowercased().hasPrefix) {
-      rest = rest.dropFirst(scheme.count).drop { $0 != "/" && $0 != "?" }
-    }
-    let path = rest.prefix { $0 != "?" }
-    let query = rest.dropFirst(path.count + 1).split(separator: "&").map { parameter in
-      let name = parameter.prefix { $0 != "=" }
-      return (name: String(name).percentDecoded, value: String(parameter.dropFirst(name.count + 1)).percentDecoded)
-    }
-    return (path.isEmpty ? "/" : String(path).percentDecoded, query)
   }
 }

@@ -1,5 +1,6 @@
 import Bytes
 import FileDisk
+import Foundation
 import Persistence
 import Vocabulary
 
@@ -161,7 +162,7 @@ private struct FieldReader {
     return value
   }
 
-  mutating func text() -> String { rest.popFirst()?.percentDecoded ?? "" }
+  mutating func text() -> String { rest.popFirst()?.removingPercentEncoding ?? "" }
 
   mutating func server() throws(Undecodable) -> ServerID {
     guard let id = ServerID(exactly: try next()) else { throw Undecodable("a line has an invalid server number") }

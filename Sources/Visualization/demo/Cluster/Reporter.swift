@@ -149,5 +149,5 @@ extension Configuration {
 
 extension Duration {
   /// Whole milliseconds.
-  var inMilliseconds: Int64 { components.seconds * 1000 + components.attoseconds / 1_000_000_000_000_000 }
+  var inMilliseconds: Int64 { Int64(self / .milliseconds(1)) }
 }

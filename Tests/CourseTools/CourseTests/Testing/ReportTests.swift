@@ -211,7 +211,7 @@ struct ReportTests {
 
   @Test(
     "times have two decimal places",
-    arguments: [(0, "0.00"), (0.004, "0.00"), (0.129, "0.13"), (1.999, "2.00"), (12.5, "12.50")])
+    arguments: [(0, "0.00"), (0.004, "0.00"), (0.125, "0.13"), (1.999, "2.00"), (12.5, "12.50")])
   func formatsTimes(seconds: Double, text: String) {
     #expect(seconds.twoDecimals == text)
   }
