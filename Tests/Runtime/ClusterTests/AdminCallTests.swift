@@ -11,11 +11,11 @@ struct AdminCallTests {
   /// The status of a server whose configuration is at index 5, and which knows index `committed` to be committed.
   private func status(
     _ voters: String = "{S1, S2, S3}", leader: String = "S1", term: Int = 1, committed: Int = 5,
-    timers: String = "stickiness"
+    lesson: Int = 8
   ) -> AdminResult {
     .done(
       """
-      leader:\(leader)\nterm:\(term)\nconfiguration:\(voters)\nlearners:{S7}\nconfiguration_index:5\ntimers:\(timers)
+      leader:\(leader)\nterm:\(term)\nconfiguration:\(voters)\nlearners:{S7}\nconfiguration_index:5\nlesson:\(lesson)
       last_index:9\nlast_term:1\nknown_commit_index:\(committed)\nknown_commit_term:1
       """)
   }
@@ -69,18 +69,15 @@ struct AdminCallTests {
     #expect(call.receive(status: status(leader: "S2", term: 3)) == .end(.done("the leader has stepped down for S2")))
   }
 
-  @Test("a failed transfer that an older leader may have started is unknown")
-  func olderLeader() {
+  @Test("a refused transfer has failed, unless an earlier attempt may have started it")
+  func refusedTransfer() {
     var call = AdminCall(.transfer(to: 2))
-    #expect(call.attempt(status(), .failed("aborted")) == nil)
-    #expect(call.attempt(status("{S1, S3}"), .failed("not a voter")) == .unknown)
+    #expect(call.attempt(status(), .failed("not a voter")) == .failed)
 
-    // Servers without leadership transfer cannot have started one: they lack the stickiness timer, or report a lesson
-    // before 7.
-    var unsupportedCall = AdminCall(.transfer(to: 2))
-    #expect(unsupportedCall.attempt(status(timers: "election"), .failed("requires lesson 7")) == .failed)
-    var lesson5Call = AdminCall(.transfer(to: 2))
-    #expect(lesson5Call.attempt(status(timers: "stickiness\nlesson:5"), .failed("requires lesson 7")) == .failed)
+    call = AdminCall(.transfer(to: 2), mayHaveEffect: true)
+    #expect(call.attempt(status(), .failed("S2 is the leader")) == nil, "the status is out of date")
+    #expect(call.attempt(status("{S1, S3}"), .failed("not a voter")) == .unknown)
+    #expect(call.attempt(status(lesson: 5), .failed("requires lesson 7")) == .unknown)
   }
 }
 

@@ -132,7 +132,7 @@ struct CopiedFolderTests {
     #expect(try cluster.reply(from: 2, to: "GET k") == "saved")
   }
 
-  @Test("a server that release 1179732d stopped because of a duplicate's reset starts again")
+  @Test("a server that version 3 stopped because of a duplicate's reset starts again")
   func stoppedByOldRelease() throws {
     let cluster = try makeCluster()
     try cluster.editOwnerFile(of: 3) {

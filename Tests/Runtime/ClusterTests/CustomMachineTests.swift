@@ -87,6 +87,16 @@ final class CustomMachineTests {
     #expect(node.server().server.service.machine.serialized.count == 3 + largestCommand.count)
   }
 
+  /// The folder has a snapshot of most of the commands 1 to 30, and the others in its log.
+  @Test("a folder that version 6 wrote opens with all its commands")
+  func version6Folder() throws {
+    let fixture = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "Fixtures/version-6-byte-level")
+    try FileManager.default.copyItem(atPath: fixture.path, toPath: configuration.folder)
+    let node = try Node<Server<Echo>>(configuration) { _ in }
+    #expect(try execute([31], on: node) == .success([31]))
+    #expect(node.server().server.service.machine.serialized == Array(1...31))
+  }
+
   @Test("a client whose session was evicted executes its next command, once")
   func eviction() throws {
     var configuration = configuration

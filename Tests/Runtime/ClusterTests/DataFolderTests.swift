@@ -148,29 +148,31 @@ struct DataFolderTests {
   }
 
   /// Three stopped servers with two groups, in the folders of a fixture.
-  private func makeCluster(fromFormat format: Int) throws -> TestCluster {
+  private func makeCluster(from fixture: String) throws -> TestCluster {
     let cluster = try TestCluster(of: 3, groups: 2, startingServers: false) {
       $0.settings.election = NodeConfiguration.settings.election
     }
     for id in cluster.servers {
-      let fixture = URL(filePath: #filePath).deletingLastPathComponent().appending(
-        path: "Fixtures/format-\(format)/\(id)")
-      try FileManager.default.copyContents(at: fixture, to: cluster.folder(of: id))
+      let folder = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "Fixtures/\(fixture)/\(id)")
+      try FileManager.default.copyContents(at: folder, to: cluster.folder(of: id))
     }
     return cluster
   }
 
-  /// Format 1 was written by release cd285d9e. It has a snapshot, a shared journal, and an `INCR` of `007`. Format 2 is
-  /// the same cluster after an upgrade, a `WATCH`, a binary key and a further snapshot.
-  @Test("folders in every format keep all their data across two starts", arguments: [1, 2])
-  func fixtures(format: Int) throws {
-    let cluster = try makeCluster(fromFormat: format)
+  /// Format 1 was written by version 2. It has a snapshot, a shared journal, and an `INCR` of `007`. Format 2 is
+  /// the same cluster after an upgrade, a `WATCH`, a binary key and a further snapshot. Version 6 wrote the other two:
+  /// one by migrating format 1, which leaves that version's commands in the log, and one from empty folders.
+  @Test(
+    "folders in every format keep all their data across two starts",
+    arguments: ["format-1", "format-2", "format-1-migrated", "version-6"])
+  func fixtures(name: String) throws {
+    let cluster = try makeCluster(from: name)
     for _ in 1...2 {
       for id in cluster.servers { try cluster.start(id) }
       let client = try cluster.connect(to: 2)
       for (command, reply) in [
         ("GET early", "one+two"), ("GET ключ", "значение"), ("GET n", "8"), ("GET gone", "$-1"), ("GET once", "2"),
-        ("GET both", "3"), (#"GET "\xff""#, format == 1 ? "$-1" : "binary"), ("SELECT 1", "+OK"),
+        ("GET both", "3"), (#"GET "\xff""#, name.hasPrefix("format-1") ? "$-1" : "binary"), ("SELECT 1", "+OK"),
         ("GET early", "other"), ("GET both", "3"), ("DBSIZE", ":2"),
       ] { #expect(try cluster.reply(to: command, of: client) == reply, "\(command)") }
       try cluster.run(
@@ -181,7 +183,7 @@ struct DataFolderTests {
 
   @Test("a format 1 folder is validated before it is migrated")
   func oldFolders() throws {
-    let cluster = try makeCluster(fromFormat: 1)
+    let cluster = try makeCluster(from: "format-1")
     #expect(try startupError(cluster) { $0.groups = 1 }.contains("start the server with --groups 2"))
     #expect(try startupError(cluster) { $0.lesson = 3 }.contains("--lesson 5 or later"))
     try FileManager.default.removeItem(at: cluster.folder(of: 1).appending(path: "journal"))

@@ -92,7 +92,8 @@ struct NodeConformanceTests {
     let node = try Node<WithoutTransfers<WithoutChanges<WithoutLog<Probe<ArmsTimerOnly>>>>>(configuration) { _ in }
     let peerConnection = Connection(try #require(Socket.connecting(to: try address.resolved())))
     let message = Message.timeoutNow(TimeoutNow(term: 1))
-    let greeting = Greeting(cluster: "test", sender: 2, receiver: 1, address: "127.0.0.1:1", incarnation: 1)
+    var greeting = Greeting(cluster: "test", sender: 2, receiver: 1, address: "127.0.0.1:1", incarnation: 1)
+    greeting.service = .byteLevel
     for frame in [.greeting(greeting), .message(message)] as [PeerFrame] {
       peerConnection.send(frame.bytes)
       peerConnection.flush()

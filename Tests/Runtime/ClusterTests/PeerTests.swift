@@ -14,7 +14,7 @@ struct PeerTests {
     Peer(2, at: Address(host: "127.0.0.1", port: port), password: nil, from: now) { [greeting] in greeting }
   }
 
-  /// Connects a peer and replies to its greeting, optionally followed by a notice (a hint that older releases ignore).
+  /// Connects a peer and replies to its greeting, optionally followed by a notice.
   /// Returns the remote end of the connection, from which nothing is read.
   private func completeHandshake(
     _ peer: Peer, at listener: Socket, _ now: MonotonicInstant, with notice: Notice? = nil
@@ -72,18 +72,6 @@ struct PeerTests {
     try peer.receive(WatchedSockets(), at: now + .seconds(1), deliver: { _ in })
     #expect(peer.watched == nil)
     #expect(peer.connect(at: peer.nextAttempt) == .started)
-  }
-
-  @Test("a server of an earlier release gets no keep-alives, and is not dropped for its silence")
-  func earlierRelease() throws {
-    let listener = try Socket.listening(at: Address(host: "127.0.0.1", port: 0))
-    let now = MonotonicInstant.now
-    let peer = makePeer(at: listener.port, from: now)
-    let remoteEnd = try completeHandshake(peer, at: listener, now)
-    defer { remoteEnd.close() }
-    for second in 1...20 { try peer.receive(WatchedSockets(), at: now + .seconds(second), deliver: { _ in }) }
-    // A keep-alive would be in the backlog of unsent bytes.
-    #expect(peer.hasAnswered && !peer.hasBacklog)
   }
 
   @Test("a server with a long election timeout may be silent for that long", arguments: [(-1, 5), (1, 5), (20, 20)])

@@ -121,18 +121,16 @@ struct RecoveryTests {
     #expect(notice == .leader(try #require(cluster.leader), try #require(cluster.nodes[1]).server.status.term))
   }
 
-  @Test("a client resends once per new term, and waits while an earlier release's leader delays its request")
+  @Test("a client resends once per new term")
   func caller() throws {
     // The part of a client that picks a server and retries, here for group 0.
     let caller = StoreCaller(1, of: 0, at: [1, 2, 3], ServiceSettings())
     caller.call([1])
     let first = try #require(caller.takeRequest())
-    let start = MonotonicInstant.now
-    // `.leader` announces a leader and its term. With `.held`, a leader reports that it is delaying the write.
-    for notice in [Notice.leader(3, 5), .leader(3, 5), .leader(2, 4), .held] { caller.receive(notice) }
+    // `.leader` announces a leader and its term.
+    for notice in [Notice.leader(3, 5), .leader(3, 5), .leader(2, 4)] { caller.receive(notice) }
     let second = try #require(caller.takeRequest())
     #expect(second.request == first.request && second.to == 3 && !caller.hasRequest)
-    #expect(try #require(caller.retry) >= start + .seconds(1))
   }
 
   @Test("a late answer from the old leader does not send the next call there")

@@ -56,10 +56,9 @@ struct ReleasedProtocolTests {
   ]
 
   /// A notice is an optional hint, such as the leader, a snapshot's checksum (DIGEST), a backlog of unapplied entries
-  /// (BUSY), a delayed write (HELD), or a keep-alive with the seconds of silence to tolerate (ALIVE). It is sent as an
-  /// admin command, so that older releases ignore it.
+  /// (BUSY), or a keep-alive with the seconds of silence to tolerate (ALIVE). It is sent as an admin command.
   private static let notices: [String: Notice] = [
-    "LEADER": .leader(2, 3), "DIGEST": .digest(StateDigest(of: [1], at: 5)), "BUSY": .busy, "HELD": .held,
+    "LEADER": .leader(2, 3), "DIGEST": .digest(StateDigest(of: [1], at: 5)), "BUSY": .busy,
     "ALIVE": .alive(tolerance: 7), "TIMEOUT": .electionTimeout(.milliseconds(500)),
     "SERVER": .server(ServerIntroduction(server: 2, service: .typed, takesBatches: false, identity: identity)),
   ]
@@ -73,8 +72,8 @@ struct ReleasedProtocolTests {
       "request.open": .request(Request(number: 7, .open), in: 1, from: 99),
     ]
     // A greeting's watermarks say how far the sender has seen the receiver's logs reach.
-    for service in [nil] + ServiceKind.allCases {
-      frames["greeting.\(service?.rawValue ?? "unnamed")"] = .greeting(
+    for service in ServiceKind.allCases {
+      frames["greeting.\(service.rawValue)"] = .greeting(
         Greeting(
           cluster: "ü", sender: 1, receiver: 64, address: "a:1", identity: identity, lesson: 8,
           logs: [LogEnd(term: 3, last: position)], watermarks: [Watermark(term: 4, index: 9)], service: service))
@@ -102,7 +101,7 @@ struct ReleasedProtocolTests {
     return try String(contentsOf: folder.appending(path: name), encoding: .utf8)
   }
 
-  @Test("every frame is encoded and decoded as in earlier releases")
+  @Test("every frame is encoded and decoded as in version 6")
   func bytes() throws {
     let fixtureLines = try fixture("frames.txt").split(whereSeparator: \.isNewline).map(String.init)
     for (name, frame) in Self.frames {

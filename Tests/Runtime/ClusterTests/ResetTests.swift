@@ -135,7 +135,7 @@ struct ResetTests {
   func overwrite(snapshot: Bool, restart: Bool) throws {
     let cluster = try makeUnequalSurvivors(snapshot: snapshot, restart: restart)
     let stateBefore = cluster.nodes[2]?.server.persistent.entries
-    // Release 1179732d resets without comparing the logs.
+    // Reset S1 directly, without the comparison of the logs that `RAFT RESET` makes.
     let uncheckedServer = try #require(cluster.nodes[1]?.servers[0])
     let (_, resetEffects) = uncheckedServer.server.resetPeers(to: [1, 2])
     uncheckedServer.effects.add(resetEffects)
@@ -154,7 +154,7 @@ struct ResetTests {
     for configuration in [.none, Configuration(voters: [1, 64], learners: [2]), joint] {
       let text = """
         # Raft\r\ncluster:term:1\r\nrole:follower\r\nleader:S13\r\nterm:9\r\nconfiguration:\(configuration)\r
-        configuration_index:2\r\nlast_index:7\r\nlast_term:8\r\nsnapshot_index:5\r\nsnapshot_term:3\r
+        configuration_index:2\r\nlast_index:7\r\nlast_term:8\r\nknown_commit_index:5\r\nknown_commit_term:3\r
         timers:election, stickiness\r\n
         """
       let expected = PeerReport(

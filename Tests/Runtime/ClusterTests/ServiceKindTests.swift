@@ -1,3 +1,4 @@
+import Bytes
 import Foundation
 import TestTraits
 import Testing
@@ -110,35 +111,14 @@ struct ServiceKindTests {
     #expect(try cluster.adminCommand(1, "ADD 2").hasPrefix("done"))
   }
 
-  @Test("an older leader's data is stored only if it fits the service", arguments: ServiceKind.allCases, [false, true])
-  func olderLeader(kind: ServiceKind, sendsSnapshot: Bool) throws {
-    try cluster.startJoining(2)
-    let node = try #require(cluster.nodes[2])
-    let snapshot = kind.sampleSnapshot
-    let chunks = [0..<8, 8..<snapshot.data.count].map { range in
-      InstallSnapshot(
-        term: 1, snapshot: snapshot.metadata, offset: range.lowerBound, data: Array(snapshot.data[range]),
-        isLast: range.lowerBound > 0)
+  @Test("a greeting that does not name its service is rejected with the upgrade step")
+  func unnamedService() throws {
+    var bytes: [UInt8] = []
+    Greeting(cluster: "test", sender: 1, receiver: 2, address: "", incarnation: 1).encode(into: &bytes)
+    // Replace the last list, whose one watermark stands for the key-value store, with an empty one.
+    var reader = ByteReader(bytes.dropLast(4 + 16) + [0, 0, 0, 0])
+    #expect(throws: Undecodable("S1 does not name its service; upgrade it to version 6 of RaftLabs first")) {
+      try Greeting(from: &reader)
     }
-    let append = AppendEntries(term: 1, previous: .origin, entries: [kind.sampleEntry], commitIndex: .zero)
-
-    // Act as a leader of an older release, whose greeting does not name its kind of service.
-    let address = try #require(cluster.addresses[2]).resolved()
-    let connection = Connection(try #require(Socket.connecting(to: address)))
-    var greeting = Greeting(cluster: "test", sender: 1, receiver: 2, address: "", incarnation: 1)
-    greeting.logs = [LogEnd()]
-    connection.send(PeerFrame.greeting(greeting).bytes)
-    for message in sendsSnapshot ? chunks.map(Message.installSnapshot) : [.appendEntries(append)] {
-      connection.send(PeerFrame.message(message).bytes)
-    }
-    try cluster.run(
-      until: {
-        connection.flush()
-        return node.network.refusals > 0 || node.server.status.last != .origin
-      }, "the data to arrive")
-
-    #expect((node.server.status.last != .origin) == (kind == .keyValue))
-    // Once S1 has sent data of another kind, S2 also rejects its next connection.
-    #expect(((try? node.registry.admit(greeting, dialed: false)) != nil) == (kind == .keyValue))
   }
 }

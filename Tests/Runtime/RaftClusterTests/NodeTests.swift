@@ -19,6 +19,17 @@ struct NodeTests {
     }
   }
 
+  @Test("a folder that version 6 wrote opens with its snapshot, its log and its command positions")
+  func version6Folder() async throws {
+    try await TestService.withServers(1) { service in
+      let fixture = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "Fixtures/version-6")
+      try FileManager.default.copyItem(atPath: fixture.path, toPath: service.configuration(1).folder)
+      let node = try await service.start(1)
+      #expect(try await node.submit(.append("text 21"), timeout: timeout) == "21")
+      #expect(try await node.query(.all, timeout: timeout) == (1...21).map { "text \($0)" })
+    }
+  }
+
   @Test("cancellation releases the port and the folder, and command positions continue after a snapshot and a restart")
   func restart() async throws {
     try await TestService.withServers(1, options: { $0.settings.snapshots.interval = 200 }) { service in

@@ -75,7 +75,8 @@ final class ScriptedServer {
   }
 
   func sendStatus(voters: ServerSet) {
-    let numericFields = "term last_term last_index commit_index snapshot_term snapshot_index configuration_index"
+    let numericFields =
+      "term last_term last_index commit_index known_commit_index known_commit_term snapshot_index configuration_index"
     let fields = numericFields.split(separator: " ").map { "\($0):1\n" }.joined()
     send(.adminResult(.done(fields + "leader:S1\nconfiguration:\(voters)"), to: 1))
   }

@@ -78,7 +78,7 @@ package struct AdminCall {
   private mutating func changeEnded(_ change: MembershipChange, with result: AdminResult) -> Step {
     if result.kind == .unknown { recordPossibleEffect() }
     guard mayHaveEffect, result.kind != .done else { return .end(result) }
-    // A refusal alone proves nothing: release b0e6d3c9 also refuses while the earlier attempt is in progress.
+    // A refusal alone proves nothing: only a current status shows that the earlier attempt succeeded.
     guard result.kind == .failed, let view, view.hasCompleted(change), view.report.committed.index == maxCommitIndex
     else { return retry(because: result.text) }
     let configuration = Configuration(voters: view.report.configuration.voters, learners: view.learners)
@@ -93,11 +93,13 @@ package struct AdminCall {
       endedTerm = view.report.term
       return retry(because: result.text)
     }
-    // Release b0e6d3c9 reports a transfer that timed out as failed, so a refusal counts only if the status explains it.
-    if result.kind == .failed, view?.allowsTransfer(to: target) != true {
+    if result.kind == .failed {
       guard mayHaveEffect else { return .end(result) }
       if let target, target == leader { return transferred(to: target) }
-      return .end(.unknown("\(result.text), but an earlier attempt may have taken effect"))
+      // If the status does not explain the refusal, it is out of date, and the next one may show the new leader.
+      guard view?.allowsTransfer(to: target) == true else {
+        return .end(.unknown("\(result.text), but an earlier attempt may have taken effect"))
+      }
     }
     recordPossibleEffect()
     return retry(because: result.text, after: Self.transferInterval)

@@ -108,7 +108,3 @@ public struct AdminResult: Hashable, Sendable {
   package static func tooEarly(_ text: String) -> AdminResult { AdminResult(kind: .tooEarly, text: text) }
   package static func unknown(_ text: String) -> AdminResult { AdminResult(kind: .unknown, text: text) }
 }
-
-/// The former name of `AdminResult`.
-@available(*, deprecated, renamed: "AdminResult")
-public typealias OrderOutcome = AdminResult

@@ -133,28 +133,6 @@ public struct Administrator {
       ?? .unknown("the server at \(address) did not report a result; the command may still take effect")
   }
 
-  /// The former name of `execute(_:in:atOneOf:)`.
-  @available(*, deprecated, renamed: "execute(_:in:atOneOf:)")
-  public static func carryOut(
-    _ arguments: [String], in group: Int = 0, atOneOf addresses: [Address]
-  ) throws(ClusterFailure) -> OrderOutcome {
-    try execute(arguments, in: group, atOneOf: addresses)
-  }
-
-  /// The former name of `execute(_:in:atOneOf:password:)`.
-  @available(*, deprecated, renamed: "execute(_:in:atOneOf:password:)")
-  public static func carryOut(
-    _ arguments: [String], in group: Int = 0, atOneOf addresses: [Address], password: Password?
-  ) throws(ClusterFailure) -> OrderOutcome {
-    try execute(arguments, in: group, atOneOf: addresses, password: password)
-  }
-
-  /// The former name of `execute(_:in:)`.
-  @available(*, deprecated, renamed: "execute(_:in:)")
-  public func carryOut(_ arguments: [String], in group: Int = 0) throws(ClusterFailure) -> OrderOutcome {
-    try execute(arguments, in: group)
-  }
-
   /// Returns the server's status as `name:value` lines.
   ///
   /// - Throws: `ClusterFailure` if the server does not respond or returns an error.

@@ -5,7 +5,6 @@ struct ClusterView {
   let leader: ServerID
   let report: PeerReport
   let learners: ServerSet
-  /// Whether the server may support transfers. One of release b0e6d3c9 does not report its lesson, only its timers.
   private let supportsTransfers: Bool
 
   /// Parses the reply to `RAFT STATUS`. Returns nil if the server knows no leader.
@@ -15,9 +14,7 @@ struct ClusterView {
     self.leader = leader
     self.report = report
     learners = fields.servers("learners")
-    supportsTransfers =
-      Int(fields["lesson"]).map(ServerFeature.learners.isSupported)
-      ?? ["stickiness", "quorum check"].contains { fields["timers"].contains($0) }
+    supportsTransfers = Int(fields["lesson"]).map(ServerFeature.learners.isSupported) == true
   }
 
   private var voters: ServerSet { report.configuration.voters }

@@ -1,7 +1,7 @@
 import Vocabulary
 
-/// The `name:value` lines of a reply to `STATUS`, which is all that servers of earlier releases report. The values that
-/// programs read are part of the peer protocol, and must not be reworded.
+/// The `name:value` lines of a reply to `STATUS`. The values that programs read are part of the peer protocol, and must
+/// not be reworded.
 package struct StatusFields {
   private let fields: [Substring: Substring]
 

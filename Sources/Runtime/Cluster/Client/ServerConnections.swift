@@ -5,7 +5,7 @@ import Vocabulary
 package final class ServerConnections {
   private var servers: [ServerID: Peer] = [:]
   let cluster: KnownCluster
-  /// The latest introduction on each connection. Servers of earlier releases send none, and are always accepted.
+  /// The latest introduction on each connection.
   private var introductions: [ServerID: ServerIntroduction] = [:]
   /// The servers that cannot be used until the client has chosen its cluster, with the addresses that they announced.
   private var undecided: [ServerID: [ServerAddress]] = [:]

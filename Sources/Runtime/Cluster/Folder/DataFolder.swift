@@ -51,7 +51,7 @@ struct DataFolder {
       record.fingerprints = [:]
       record.reasonToStop = nil
     }
-    // Release 1179732d stopped a server that a reset had excluded, even if a stray copy had made the reset.
+    // Version 3 stopped a server that a reset had excluded, even if a stray copy had made the reset.
     if record.reasonToStop?.hasPrefix("\(configuration.id) was excluded when") == true { record.reasonToStop = nil }
     if let reason = record.reasonToStop { throw dataLossError(reason, canTrust: true) }
   }

@@ -24,7 +24,6 @@ final class PeerRegistry {
   /// For each group whose log has reached a new term, an index in that term that is not yet known to be committed.
   private var newTermIndexes: [GroupID: Index] = [:]
   private var identities: [ServerID: ClusterIdentity] = [:]
-  private var services: ServiceFilter
   /// Whether the record has changes that must be saved immediately.
   private var mustSave = false
   /// Whether it has changes that can be saved later.
@@ -40,7 +39,6 @@ final class PeerRegistry {
     self.configuration = configuration
     self.logs = logs
     initialLogs = logs
-    services = ServiceFilter(for: configuration.service)
     self.isRestored = isRestored
     nextSave = configuration.now() + Self.saveInterval
     let configured = Set(configuration.addresses.values)
@@ -98,7 +96,12 @@ final class PeerRegistry {
   func admit(_ greeting: Greeting, dialed: Bool) throws(Undecodable) {
     let peer = greeting.sender
     try checkReceiver(of: greeting)
-    if let kinds = services.mismatch(in: greeting) { throw refusal(of: peer, running: kinds) }
+    guard greeting.service == configuration.service else {
+      throw refusal(
+        of: peer,
+        "\(configuration.id) runs \(configuration.service.name), but \(peer) runs \(greeting.service.name): start all "
+          + "servers of a cluster with the same program")
+    }
     guard ServerFeature(ofLesson: greeting.lesson) == ServerFeature(ofLesson: configuration.lesson) else {
       throw refusal(
         of: peer, "\(peer) runs lesson \(greeting.lesson), but \(configuration.id) runs lesson \(configuration.lesson)")
@@ -116,22 +119,7 @@ final class PeerRegistry {
       throw stop("its folder is out of date, possibly because an old backup was restored: \(claim)")
     }
     greeted.insert(peer)
-    if !record.hasOwnFormat { services.admit(greeting) }
     try update(peer, to: greeting.identity)
-  }
-
-  /// Throws if a message shows that an admitted peer runs another kind of service.
-  func checkService(of message: Message, in group: GroupID, from peer: ServerID) throws(Undecodable) {
-    guard let kinds = services.mismatch(in: message, of: group, from: peer) else { return }
-    expelled.insert(peer)
-    throw refusal(of: peer, running: kinds)
-  }
-
-  private func refusal(of peer: ServerID, running kinds: Set<ServiceKind>) -> Undecodable {
-    refusal(
-      of: peer,
-      "\(configuration.id) runs \(configuration.service.name), but \(peer) runs \(kinds.names): start all servers of a "
-        + "cluster with the same program")
   }
 
   /// Stops a freshly restored server whose list names a server of another cluster. Its clients probably have the same

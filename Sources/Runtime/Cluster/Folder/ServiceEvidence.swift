@@ -2,7 +2,7 @@ import Bytes
 import KeyValue
 import Vocabulary
 
-/// Infers the kind of service from entries and snapshots, for the folders and peers of releases that do not name it.
+/// Infers the kind of service from entries and snapshots, for a folder that does not name it.
 ///
 /// A byte-level state machine can store anything, so it is ruled out only by an encoding that is internal to another
 /// kind. The store's plain commands and its snapshots are public API, and therefore do not suffice.
@@ -18,9 +18,6 @@ struct ServiceEvidence {
     return recognized.isSubset(of: compatible) ? recognized : recognized.union(compatible)
   }
 
-  /// Whether all of the data may belong to a kind.
-  func canBeRead(by kind: ServiceKind) -> Bool { compatible.contains(kind) && kinds.contains(kind) }
-
   mutating func add(_ state: PersistentState) {
     if let snapshot = state.snapshot { add(snapshot) }
     add(state.entries)
@@ -28,10 +25,10 @@ struct ServiceEvidence {
 
   #if OPEN_LESSON_6
     // A service in open form has its own encodings, and `OwnFormat` keeps it apart from all others.
-    mutating func add(_ entries: [Entry]) {}
-    mutating func add(_ snapshot: Snapshot) {}
+    private mutating func add(_ entries: [Entry]) {}
+    private mutating func add(_ snapshot: Snapshot) {}
   #else
-    mutating func add(_ entries: [Entry]) {
+    private mutating func add(_ entries: [Entry]) {
       for entry in entries {
         guard case .command(let bytes) = entry.content else { continue }
         if bytes.starts(with: TypedFormat.controlSignature.utf8) { add(.typed, isRecognized: true) }
@@ -39,7 +36,7 @@ struct ServiceEvidence {
       }
     }
 
-    mutating func add(_ snapshot: Snapshot) {
+    private mutating func add(_ snapshot: Snapshot) {
       var replica = Replica<SnapshotClassifier>()
       guard (try? replica.restore(snapshot)) != nil else { return }
       add(replica.machine.kind, isRecognized: replica.machine.kind == .typed)

@@ -281,7 +281,6 @@ public final class Node<Server: ProcessServer> {
       guard has(group) else { return }
       switch Notice(frame, in: group) {
       case .digest(let digest)?: receive(digest, for: servers[group], from: sender)
-      case .held?: clients.receive(.held, in: group)
       case .busy?: servers[group].backlog.markBusy(sender, at: configuration.now())
       default: if let command = AdminCommand(arguments) { execute(command, in: group, from: client) }
       }

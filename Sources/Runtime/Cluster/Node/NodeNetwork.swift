@@ -335,9 +335,6 @@ final class NodeNetwork {
       case (.addresses(let servers), .server):
         let taken = Set(registry.record.addresses.values.map(\.description))
         discovered += servers.filter { !knows($0.id) && !taken.contains($0.address) }
-      case (.message(let message, let group), .server(let sender)):
-        try registry.checkService(of: message, in: group, from: sender)
-        deliver(frame, sender)
       case (_, .server(let sender)): deliver(frame, sender)
       // A client makes one call at a time, so only its latest request matters.
       case (.request(let latest, let group, _), .client(let clientID)) where !takesBatches || latest.hasOneCommand:

@@ -20,8 +20,8 @@ package struct Greeting: Hashable, Sendable {
   var logs: [LogEnd] = []
   /// The receiver's watermarks as the sender has recorded them, by group.
   var watermarks: [Watermark] = []
-  /// The kind of service that the sender runs, or nil if its release does not name it.
-  var service: ServiceKind?
+  /// The kind of service that the sender runs.
+  var service = ServiceKind.keyValue
 }
 
 extension Greeting {
@@ -63,8 +63,8 @@ extension ByteReader {
   }
 }
 
-// Released servers read the service from the number of zero watermarks after the last group's. This layout is final:
-// send anything new as a `Notice`.
+// The service is encoded as the number of zero watermarks after the last group's. This layout is final: send anything
+// new as a `Notice`.
 
 extension Greeting: WireValue {
   package func encode(into bytes: inout [UInt8]) {
@@ -75,7 +75,7 @@ extension Greeting: WireValue {
     identity.encode(into: &bytes)
     bytes.encode(size: lesson)
     bytes.encode(list: logs)
-    let padding = service.flatMap(ServiceKind.allCases.firstIndex).map { $0 + 1 } ?? 0
+    let padding = ServiceKind.allCases.prefix { $0 != service }.count + 1
     bytes.encode(list: watermarks + Array(repeating: .zero, count: padding))
   }
 
@@ -84,7 +84,9 @@ extension Greeting: WireValue {
       cluster: try reader.text(), sender: try reader.value(), receiver: try reader.value(), address: try reader.text(),
       identity: try reader.value(), lesson: try reader.size(), logs: try reader.list(), watermarks: try reader.list())
     let padding = watermarks.dropFirst(logs.count)
-    guard ServiceKind.allCases.indices.contains(padding.count - 1), padding.allSatisfy({ $0 == .zero }) else { return }
+    guard ServiceKind.allCases.indices.contains(padding.count - 1), padding.allSatisfy({ $0 == .zero }) else {
+      throw Undecodable("\(sender) does not name its service; upgrade it to version 6 of RaftLabs first")
+    }
     service = ServiceKind.allCases[padding.count - 1]
     watermarks.removeLast(padding.count)
   }

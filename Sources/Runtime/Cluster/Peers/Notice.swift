@@ -17,8 +17,6 @@ package enum Notice: Equatable {
   case alive(tolerance: Int)
   /// To a peer that has connected: the sender's minimum election timeout, on which that peer's leases depend.
   case electionTimeout(Duration)
-  /// From a leader of release b586658f only: it is delaying a write, so the caller must not give up.
-  case held
 
   func frame(in group: GroupID = 0) -> PeerFrame {
     let arguments =
@@ -29,7 +27,6 @@ package enum Notice: Equatable {
       case .busy: ["BUSY"]
       case .alive(let tolerance): ["ALIVE", "\(tolerance)"]
       case .electionTimeout(let timeout): ["TIMEOUT", "\(timeout.nanoseconds)"]
-      case .held: ["HELD"]
       }
     return .adminCommand(arguments, in: group, from: 1)
   }
@@ -56,7 +53,6 @@ package enum Notice: Equatable {
     case ("TIMEOUT", 2):
       guard let nanoseconds = Int64(arguments[1]) else { return nil }
       self = .electionTimeout(.nanoseconds(nanoseconds))
-    case ("HELD", 1): self = .held
     default: return nil
     }
   }

@@ -8,8 +8,7 @@ import Vocabulary
 ///
 /// A network can fail silently, and a stuck proxy even acknowledges the data. The connection therefore carries a probe,
 /// `Notice.alive`, every second, and is replaced if nothing comes back. The server sends the same notice while
-/// *any* bytes arrive, because on a slow link the probe waits behind large frames. With a server of an earlier release,
-/// only TCP's acknowledgments are timed.
+/// *any* bytes arrive, because on a slow link the probe waits behind large frames.
 final class Peer {
   /// The state of a new connection attempt.
   enum Attempt {
@@ -48,7 +47,7 @@ final class Peer {
   private(set) var electionTimeout: Duration?
   /// The frames held until the server answers.
   private var held: [UInt8] = []
-  /// Whether the other side closed the latest connection without answering, as a server of an older version does.
+  /// Whether the other side closed the latest connection without answering, as a server of another version does.
   private(set) var wasRejected = false
   /// When the next attempt to connect is made.
   private(set) var nextAttempt: MonotonicInstant
@@ -57,7 +56,7 @@ final class Peer {
   private var latestAttempt: MonotonicInstant
   /// The deadline for sending delayed frames, or nil to send them with the next flush.
   private var flushDeadline: MonotonicInstant?
-  /// When the next probe is due, or nil until the server has shown that its release answers probes.
+  /// When the next probe is due, or nil until the server has said how many it may miss.
   private var nextProbe: MonotonicInstant?
   /// The probes since the last input. Counting them instead of the time excludes this process's own pauses.
   private var unansweredProbes = 0

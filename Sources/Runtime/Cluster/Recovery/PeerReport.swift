@@ -13,15 +13,12 @@ struct PeerReport: Equatable {
 }
 
 extension PeerReport {
-  /// Parses the reply to `RAFT STATUS`. Every release of this protocol version answers that command, so a report is
-  /// also available during a rolling upgrade. Release 1179732d gives the position of a committed entry only for its
-  /// snapshot.
+  /// Parses the reply to `RAFT STATUS`.
   init?(status text: String) {
     let fields = StatusFields(text)
     func number(_ name: Substring) -> UInt64? { UInt64(fields[name]) }
     guard let term = number("term"), let lastTerm = number("last_term"), let lastIndex = number("last_index"),
-      let committedTerm = number("known_commit_term") ?? number("snapshot_term"),
-      let committedIndex = number("known_commit_index") ?? number("snapshot_index"),
+      let committedTerm = number("known_commit_term"), let committedIndex = number("known_commit_index"),
       let configurationIndex = number("configuration_index"), !fields["configuration"].isEmpty
     else { return nil }
     let hasLeader = fields["role"] == "leader" || fields["timers"].contains("stickiness")

@@ -81,17 +81,17 @@ struct KeyCommand: Hashable, Sendable {
 
   /// An error message if a key or value exceeds the size limit.
   var sizeError: String? {
-    for (index, argument) in arguments.enumerated() where argument.count > StoreCommand.longestKey {
+    for (index, argument) in arguments.enumerated() where argument.count > StoreCommand.maxKeyLength {
       let isValue = operation == .reply || (index % 2 == 1 && [.set, .append, .setMany].contains(operation))
       guard isValue else {
-        return "the key is too long: \(argument.count) bytes, but the limit is \(StoreCommand.longestKey)"
+        return "the key is too long: \(argument.count) bytes, but the limit is \(StoreCommand.maxKeyLength)"
       }
-      if argument.count > StoreCommand.longestValue, operation != .reply { return Self.valueTooLong }
+      if argument.count > StoreCommand.maxValueLength, operation != .reply { return Self.valueTooLong }
     }
     return nil
   }
 
-  static let valueTooLong = "the value is too long: the limit is \(StoreCommand.longestValue) bytes"
+  static let valueTooLong = "the value is too long: the limit is \(StoreCommand.maxValueLength) bytes"
 }
 
 // The encoding of a command: its operation, its number, a count, and that many arguments or nested commands.

@@ -38,7 +38,7 @@ extension KeySpace {
     case .set: return set(arguments[0], to: arguments[1], KeyCommand.SetOptions(rawValue: command.number), &budget)
     case .append:
       let length = (self[arguments[0]]?.count ?? 0) + arguments[1].count
-      guard length <= StoreCommand.longestValue else { return .error("ERR \(KeyCommand.valueTooLong)") }
+      guard length <= StoreCommand.maxValueLength else { return .error("ERR \(KeyCommand.valueTooLong)") }
       append(arguments[1], to: arguments[0])
       return .integer(length)
     case .add: return add(command.number, to: arguments[0])

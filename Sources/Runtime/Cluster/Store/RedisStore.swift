@@ -92,8 +92,8 @@ public struct RedisStore: ReadableMachine {
   }
 
   private mutating func put(_ value: [UInt8], under key: [UInt8]) -> Bool {
-    if value.count <= StoreCommand.longestValue { keys.set(key, to: value) }
-    return value.count <= StoreCommand.longestValue
+    if value.count <= StoreCommand.maxValueLength { keys.set(key, to: value) }
+    return value.count <= StoreCommand.maxValueLength
   }
 
   // MARK: Commands of earlier releases

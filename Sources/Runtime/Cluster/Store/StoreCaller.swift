@@ -97,7 +97,6 @@ package final class StoreCaller {
 
   /// Handles a server's notice. The lesson's client is not involved: to it, a resent request is a duplicated message.
   package func receive(_ notice: Notice) {
-    if notice == .held { retry = retry.map { max($0, .now + .seconds(1)) } }
     guard case .leader(let leader, let term) = notice, term > announced.term else { return }
     announced = (term, leader)
     if let latest { _ = perform([.armRetry(timeout), .send(latest, to: leader)]) }

@@ -81,7 +81,7 @@ struct TypedExecutor<Machine: ReplicatedStateMachine>: EntryExecutor {
   // MARK: The initial state
 
   /// Starts over from the recorded initial state if it differs from this version's. It usually precedes all commands,
-  /// but not in a log that release b0e6d3c9 began.
+  /// but not in a log that version 4.0 began.
   private mutating func adopt(_ state: [UInt8], recordedAt index: Index, in log: PersistentState) {
     isInitialStateRecorded = true
     guard state != initialState, log.snapshot == nil else { return }
