@@ -261,7 +261,7 @@ let mine: Set<Int> = []
 let handout: (solutions: [Int], labs: [Int])? = nil
 
 /// Must equal `CourseVersion.current`. An installed `lab` reads it to detect a version mismatch.
-let courseVersion = 6
+let courseVersion = 7
 
 /// What `lab` or the grader asks to build. See `Notes/reference/environment.md`.
 struct Environment {

@@ -109,15 +109,3 @@ extension [UInt8] {
     self += string
   }
 }
-
-// The tests and the real cluster use the former names, because they also compile with labs from earlier releases.
-
-extension StoreCommand {
-  /// The former name of `maxKeyLength`.
-  @available(swift, deprecated: 7, renamed: "maxKeyLength")
-  public static let longestKey = maxKeyLength
-
-  /// The former name of `maxValueLength`.
-  @available(swift, deprecated: 7, renamed: "maxValueLength")
-  public static let longestValue = maxValueLength
-}

@@ -103,7 +103,3 @@ extension Configuration {
     return hole("7.15", self)
   }
 }
-
-/// The former name of `LeaderState`. This file and the tests keep it, so that labs from earlier releases still compile.
-@available(swift, deprecated: 7, renamed: "LeaderState")
-public typealias Tenure = LeaderState

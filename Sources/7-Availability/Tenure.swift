@@ -133,7 +133,3 @@ extension Configuration {
     // end of hole 7.15
   }
 }
-
-/// The former name of `LeaderState`. This file and the tests keep it, so that labs from earlier releases still compile.
-@available(swift, deprecated: 7, renamed: "LeaderState")
-public typealias Tenure = LeaderState

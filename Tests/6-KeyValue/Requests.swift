@@ -140,8 +140,8 @@ struct Requests {
       let leader = try cluster.awaitLeader()
       let session = try cluster.openSession(at: leader)
       let logLength = cluster.log(leader).count
-      let longestKey = String(repeating: "k", count: StoreCommand.longestKey)
-      let longestValue = [UInt8](repeating: 1, count: StoreCommand.longestValue)
+      let longestKey = String(repeating: "k", count: StoreCommand.maxKeyLength)
+      let longestValue = [UInt8](repeating: 1, count: StoreCommand.maxValueLength)
       let invalidCommands = [
         StoreCommand.get(longestKey + "k").bytes, StoreCommand.put("a", longestValue + [1]).bytes, [], [99, 1, 2],
         StoreCommand.get(String(repeating: "ü", count: longestKey.count / 2 + 1)).bytes,

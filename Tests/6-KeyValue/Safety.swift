@@ -56,9 +56,9 @@ struct Safety {
   func limits() {
     lab.inspect {
       // Each "é" takes two bytes.
-      let longestKey = String(repeating: "é", count: StoreCommand.longestKey / 2)
+      let longestKey = String(repeating: "é", count: StoreCommand.maxKeyLength / 2)
       // Each key with the size of its value.
-      let sizes = (0...256).map { ("\($0)", $0 % 2) } + [("\0", 256), (longestKey, StoreCommand.longestValue)]
+      let sizes = (0...256).map { ("\($0)", $0 % 2) } + [("\0", 256), (longestKey, StoreCommand.maxValueLength)]
       var store = Store()
       _ = store.apply(sizes.map { StoreCommand.put($0, Array(repeating: 255, count: $1)).bytes })
       var restored = try? Store(serialized: store.serialized)

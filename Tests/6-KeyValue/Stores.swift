@@ -106,7 +106,7 @@ struct Stores {
   func tooLong() {
     lab.inspect {
       var store = Store()
-      let longestValue = [UInt8](repeating: 7, count: StoreCommand.longestValue)
+      let longestValue = [UInt8](repeating: 7, count: StoreCommand.maxValueLength)
       try expectResults(
         [
           (.put("a", longestValue), .done), (.append("a", []), .done), (.append("a", [1]), .tooLong),

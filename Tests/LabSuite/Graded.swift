@@ -52,9 +52,7 @@ public struct Graded: TestTrait, TestScoping {
     let counts = ExecutionCounts()
     try await IssueReporter.collecting(body)
     if ExecutionCounts.areAvailable { EventStream.write(.executed(counts.increased), of: test.shortName) }
-    let time = ContinuousClock.now - start
-    let seconds = Double(time.components.seconds) + Double(time.components.attoseconds) / 1e18
-    EventStream.write(.ended(seconds: seconds), of: test.shortName)
+    EventStream.write(.ended(seconds: (ContinuousClock.now - start) / .seconds(1)), of: test.shortName)
   }
 
   /// When `lab` repeats a test that crashed (a *post-mortem*), saves the holes that it reaches next to its trace.
@@ -77,12 +75,6 @@ extension Trait where Self == Graded {
   /// Declares a graded test that covers this section of the paper. Its points are in its folder's `points.txt`.
   public static func graded(_ section: String, file: String = #filePath) -> Graded {
     Graded(section: section, file: file)
-  }
-
-  /// Declares a graded test that is worth `points` and covers this section of the paper.
-  @available(*, deprecated, message: "use graded(_:) and list the test in points.txt")
-  public static func graded(_ points: Int, _ section: String) -> Graded {
-    Graded(section: section, defaultPoints: points)
   }
 
   /// Declares a test for an optional exercise. It has 0 points in `points.txt` and runs only when selected by name

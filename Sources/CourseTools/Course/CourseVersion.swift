@@ -4,19 +4,17 @@ import Foundation
 /// The version of the course, as recorded in student repositories, submissions, progress files and grade folders.
 ///
 /// It increases with each release in which the same code can earn another mark, `lab` and the manifest expect something
-/// new of each other, or a stored format changes: see `Notes/reference/upgrading.md`.
+/// new of each other, or a stored format changes: see `Notes/CHANGELOG.md`.
 package struct CourseVersion: RawRepresentable, Codable, Comparable, Hashable, Sendable, CustomStringConvertible {
   package let rawValue: Int
 
   package init(rawValue: Int) { self.rawValue = rawValue }
 
-  /// Release a69725d. Its data has no version field.
+  /// The data of versions 1 and 2 has no version field.
   package static let first = CourseVersion(rawValue: 1)
-  /// Release cd285d9e. Its data has no version field either.
   package static let second = CourseVersion(rawValue: 2)
-  /// Releases b0e6d3c9 and b586658f.
   package static let firstWithRubrics = CourseVersion(rawValue: 4)
-  package static let current = CourseVersion(rawValue: 6)
+  package static let current = CourseVersion(rawValue: 7)
 
   package var description: String { "\(rawValue)" }
 

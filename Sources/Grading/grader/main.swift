@@ -4,8 +4,8 @@
 // `LabTester`, which builds it and runs the judge, a trusted process that starts the submitted servers in a sandbox.
 // `GradeReports` stores each `SubmissionGrade`, and `Gradebook` combines the grades with the roster.
 //
-// The first three subcommands below are internal. The grader uses them to check a submission's object files and to run
-// its code under a supervisor, inside the sandbox. Start with Grading/GradeCommand.swift.
+// The first two subcommands below are internal. The grader uses them to run a submission's code under a supervisor,
+// inside the sandbox. Start with Grading/GradeCommand.swift.
 
 import Console
 import Course
@@ -13,7 +13,6 @@ import Course
 private let help = Lesson.expanding(String(decoding: PackageResources.help_txt, as: UTF8.self).trimmed)
 
 switch CommandLine.arguments.dropFirst().first {
-case LinkerCheck.name: Program(name: "grader").run { try LinkerCheck(parsing: $0).run(on: $1) }
 case Supervisor.name: Program(name: "grader").run { commandLine, _ in try Supervisor(parsing: commandLine).run() }
 case Confinement.name: Program(name: "grader").run { commandLine, _ in try Confinement(parsing: commandLine).run() }
 default:

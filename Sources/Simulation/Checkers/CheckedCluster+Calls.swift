@@ -30,10 +30,6 @@ extension CheckedCluster where Server: Service {
     simulation.setWorkload(workload)
   }
 
-  /// The former name of `setWorkload(_:)`.
-  @available(*, deprecated, renamed: "setWorkload(_:)")
-  public mutating func setPlan(_ plan: Workload?) { setWorkload(plan) }
-
   /// Runs until the given calls (by default, all calls) have completed.
   ///
   /// - Throws: `Property.callsComplete` if that takes longer than `limit`.

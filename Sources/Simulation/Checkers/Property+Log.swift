@@ -70,10 +70,6 @@ extension Property {
       """,
     remark: "Only a matchIndex that is too high is unsafe. Other wrong values delay replication.")
 
-  /// The former name of `followerProgress`.
-  @available(*, deprecated, renamed: "followerProgress")
-  public static let progress = followerProgress
-
   /// Replies can be matched to requests.
   public static let requestNumbers = Property(
     "Request numbers", "lesson 2", kind: .courseChoice,

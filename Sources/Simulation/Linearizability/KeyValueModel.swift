@@ -171,10 +171,3 @@ extension Unicode.Scalar {
     }
   }
 }
-
-extension KeyValueModel {
-  /// The former name of `init(partitionsByKey:)`.
-  @available(*, deprecated, renamed: "init(partitionsByKey:)")
-  @_disfavoredOverload
-  public init(inParts: Bool = true) { self.init(partitionsByKey: inParts) }
-}

@@ -79,11 +79,6 @@ public struct Playground<Server: RaftServer>: Sendable {
     return execute(command, times: times)
   }
 
-  /// The former name of `execute(_:times:)`.
-  @available(*, deprecated, renamed: "execute(_:times:)")
-  @discardableResult
-  public mutating func obey(_ text: String, times: Int = 1) -> Int { execute(text, times: times) }
-
   /// Executes a parsed command up to `times` times, and returns the number of executions.
   package mutating func execute(_ command: PlaygroundCommand, times: Int = 1) -> Int {
     var done = 0

@@ -60,7 +60,7 @@ package enum StoreText {
     }
   }
 
-  /// A solution from course version 1 has no `StoreResult.description`, so this cannot use it.
+  /// A result in words. Unlike `StoreResult.description`, it shortens a long value.
   package static func result(_ bytes: [UInt8]) -> String {
     switch try? StoreResult(bytes) {
     case .value(let found)?: found.map { "the value \($0.valueInWords)" } ?? "no value"

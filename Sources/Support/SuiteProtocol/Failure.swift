@@ -27,7 +27,7 @@ package struct Failure: Codable, Equatable, Sendable {
   /// The name of the invariant, such as `Election Safety`.
   package let property: String
   package let section: String
-  /// Nil for an `expectation`, and in the results of an earlier release's tests.
+  /// Nil for an `expectation`.
   package let category: Category?
   /// The holes that the run reached, lowest first.
   package var holes: [String]

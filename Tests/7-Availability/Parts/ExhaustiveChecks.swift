@@ -99,12 +99,12 @@ enum ExhaustiveChecks {
   private struct Leader: Hashable {
     let log: Log
     let history: ConfigurationHistory
-    var tenure: Tenure
+    var tenure: LeaderState
 
     init(in configuration: Configuration, committed: Index) {
       log = Log([Entry(term: 2, .noop), Entry(term: 2, .configuration(configuration))], commitIndex: committed)
       history = ConfigurationHistory(.none, log)
-      tenure = Tenure(Leadership(by: 1, in: 2, history, log, settings: Settings()), log)
+      tenure = LeaderState(Leadership(by: 1, in: 2, history, log, settings: Settings()), log)
     }
   }
 
@@ -150,6 +150,6 @@ enum ExhaustiveChecks {
         leader.tenure.receivedReply(of: term, from: id, leader.log, into: &effects)
       }
     }
-    try check.run(on: "Tenure", against: .tenure, for: .leadershipTransfer)
+    try check.run(on: "LeaderState", against: .tenure, for: .leadershipTransfer)
   }
 }

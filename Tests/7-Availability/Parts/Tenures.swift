@@ -6,8 +6,8 @@ import Membership
 import Testing
 import Vocabulary
 
-/// Component tests for `Tenure`, the state that a server has only while it is the leader.
-@Suite("Tenure")
+/// Component tests for `LeaderState`, the state that a server has only while it is the leader.
+@Suite("The leader's state")
 struct Tenures {
   private let threeVoters = Configuration(voters: [1, 2, 3], learners: [7])
   private let joint = Configuration(groups: [[1, 2, 3], [3, 4]], learners: [7])
@@ -18,9 +18,9 @@ struct Tenures {
   }
 
   /// Returns the state of S1 as the leader of term 2 with this log.
-  private func tenure(_ log: Log, transferTo target: ServerID? = nil) -> Tenure {
+  private func tenure(_ log: Log, transferTo target: ServerID? = nil) -> LeaderState {
     let history = ConfigurationHistory(.none, log)
-    var tenure = Tenure(Leadership(by: 1, in: 2, history, log, settings: Settings()), log)
+    var tenure = LeaderState(Leadership(by: 1, in: 2, history, log, settings: Settings()), log)
     tenure.transfer = target.map { LeadershipTransfer(to: $0) }
     return tenure
   }

@@ -109,7 +109,7 @@ struct ScenarioPageTests {
     try runSteps(steps, .playground, scenarios)
   }
 
-  @Test("links from release cd285d9e open their run, and a link that cannot be opened is explained")
+  @Test("links from version 2 open their run, and a link that cannot be opened is explained")
   func links() throws {
     let steps = """
       expect(text(".caption"), "S1 → S2: RequestVote, log ends at 0.0, term 1", "the linked event");

@@ -12,7 +12,7 @@ package struct OwnTestFiles: Sendable {
   /// Whether the student has any tests, in these files or in the course's.
   package private(set) var hasTests = false
   /// The names of the course's tests.
-  private(set) var courseTests: Set<String>
+  let courseTests: Set<String>
 
   package init(of lesson: Lesson, in checkout: Checkout) throws {
     courseTests = Set(try checkout.pointsTable(of: lesson).tests)
@@ -21,21 +21,12 @@ package struct OwnTestFiles: Sendable {
       guard !lesson.isHiddenTest(path) else { continue }
       let text = String(decoding: try checkout.bytes(of: path), as: UTF8.self)
       let isNamedAsOwn = name.split(separator: "/").contains { $0.hasPrefix("My") }
-      let declarations = text.containsBytes("@Test") ? Declaration.cached(in: text) : []
-      let tests = declarations.compactMap(\.testName)
-      if !isNamedAsOwn { courseTests.formUnion(declarations.filter(\.statesPoints).compactMap(\.testName)) }
+      let tests = text.containsBytes("@Test") ? Declaration.cached(in: text).compactMap(\.testName) : []
       let unlisted = tests.count { !courseTests.contains($0) }
       if unlisted > 0 || isNamedAsOwn { hasTests = true }
       guard unlisted == tests.count, unlisted > 0 || isNamedAsOwn else { continue }
       paths.append(path)
       if !isNamedAsOwn, text.containsBytes(".graded(") { ambiguousPaths.append(path) }
     }
-  }
-}
-
-extension Declaration {
-  /// Whether it is a test for course version 2, whose tests state their points themselves.
-  fileprivate var statesPoints: Bool {
-    zip(attributes, attributes.dropFirst(2)).contains { $0 == ".graded" && $1.kind == .number }
   }
 }

@@ -1,7 +1,6 @@
 /// A test's result, either fresh or stored.
 package protocol MarkedResult {
   var test: String { get }
-  var points: Int { get }
   /// The category of the most severe violation. Reaching an open hole is not one, because only behavior is marked.
   var violation: Failure.Category? { get }
   var inconclusive: Failure.Inconclusive? { get }
@@ -31,15 +30,13 @@ extension TestResult: MarkedResult {
 extension PointsTable {
   /// The graded tests with their results. A test that has no result counts as failed.
   package func markedTests(with results: [some MarkedResult]) -> [Mark.Test] {
-    // A test that was written for version 2 states its points itself.
-    let unlisted = results.map(\.test).filter { points[$0] == nil }
-    return (names + unlisted).map { name in
+    names.map { name in
       let traits = traits[name] ?? []
       guard let result = results.first(where: { $0.test == name }) else {
         return Mark.Test(name, points: points[name] ?? 0, traits: traits, violation: .progress, inconclusive: .notRun)
       }
       return Mark.Test(
-        name, points: points[name] ?? result.points, traits: traits, violation: result.violation,
+        name, points: points[name] ?? 0, traits: traits, violation: result.violation,
         inconclusive: result.inconclusive, holes: result.limitingHoles ?? [])
     }
   }

@@ -17,8 +17,7 @@ extension PointsTable {
   package func requireMatch(_ results: [TestResult], expecting expected: [String], of lesson: Lesson) throws {
     let ran = results.map(\.test)
     let tables = "the \(PointsTable.fileName) files of \(lesson.testFolder)"
-    // A test that was written for version 2 states its points itself.
-    if let test = results.first(where: { points[$0.test] == nil && $0.points == 0 })?.test {
+    if let test = results.first(where: { points[$0.test] == nil })?.test {
       throw CommandError.environment("the test \(test) is missing from \(tables); add it to the one in its folder")
     }
     if let test = expected.first(where: { !ran.contains($0) }) {

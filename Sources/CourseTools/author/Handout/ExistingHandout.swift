@@ -55,9 +55,9 @@ struct ExistingHandout {
     guard version != .first else {
       throw CommandError.failed(
         """
-        \(name) was created by version 1 (release a69725d) and cannot be updated. Its labs have different files
-        and holes, so students' work cannot be migrated automatically. Nothing was changed. Either:
-          - finish the term with it, since `lab grade` accepts submissions from version 1; or
+        \(name) was created by version 1 and cannot be updated. Its labs have different files and holes,
+        so students' work cannot be migrated automatically. Nothing was changed. Either:
+          - finish the term with it, and grade its submissions with version 6 (see Notes/CHANGELOG.md); or
           - make a new handout with `swift run lab handout NEW-DIR`, and have students move their code into its holes
         """)
     }

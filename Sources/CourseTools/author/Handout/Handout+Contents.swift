@@ -20,6 +20,7 @@ extension Handout {
       "teaching.md", "gradebook.md", "formats.md", "environment.md", "benchmarks.md", "reading.md", "installing.md",
       "website.md", "state-machine.md", "service-failures.md", "byte-api.md", "cluster-internals.md", "grader.md",
       "README.md", "website.png", "walkthrough.md", "figure-2.md", "server.md", "library.md", "upgrading.md",
+      "CHANGELOG.md",
     ]
     /// The folders in `Tests/` that all lessons share.
     private static let harness: Set = ["LabSuite", "SafetyScenarios", "CoverageHook", "Search"]

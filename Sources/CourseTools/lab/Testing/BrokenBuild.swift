@@ -8,8 +8,6 @@ struct BrokenBuild {
   let source: CodeSource
   /// The lesson's original files that have been deleted.
   var missing: [String] = []
-  /// The version of the course that the lesson's files were written for.
-  var version = LabVersion.current
   /// The maximum line width.
   var columns = Int.max
   /// The mark of a lab that passes no test; nil without a rubric.
@@ -31,13 +29,6 @@ struct BrokenBuild {
   private var conclusion: String { ([verdict] + advice).map { $0.wrapped(to: columns) }.joined(separator: "\n\n") }
 
   private var advice: [String] {
-    guard version == .current else {
-      return [
-        "These files were written for version 1 of the course, which had different names and holes. Run"
-          + " `swift run lab reset \(lesson.number)` to install the current files. It saves yours in .replaced, so"
-          + " that you can copy your code into the new holes."
-      ]
-    }
     guard !missing.isEmpty else {
       guard let type = output.summary.firstMatch(of: /'(Timer|Progress)' is ambiguous/)?.1 else { return [] }
       return ["Foundation has a `\(type)` too. No lab needs Foundation, so remove `import Foundation`."]

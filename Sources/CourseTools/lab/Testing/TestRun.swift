@@ -67,8 +67,8 @@ struct TestRun {
         BrokenBuild(
           output: output, lesson: lesson, source: command.source,
           missing: testsLabFiles ? try LessonFiles(of: lesson, in: context.checkout).missing : [],
-          version: testsLabFiles ? labVersion : .current, columns: context.terminal.reportColumns,
-          mark: mark(for: []), ownTests: try OwnTestFiles(of: lesson, in: context.checkout).paths))
+          columns: context.terminal.reportColumns, mark: mark(for: []),
+          ownTests: try OwnTestFiles(of: lesson, in: context.checkout).paths))
     }
     // The student may edit files while the tests run, so take the checksum of the files that were built.
     let files = try context.checkout.checksum(of: lesson)
@@ -150,11 +150,6 @@ struct TestRun {
   private func mark(for results: [TestResult]) -> Mark? {
     guard let rubric = settings.rubric, command.only == nil else { return nil }
     return Mark(of: suite.markedTests(with: results), inLab: lesson.number, by: rubric)
-  }
-
-  private var labVersion: LabVersion {
-    let files = (try? context.checkout.sources(in: lesson.labFolder)) ?? []
-    return LabVersion(of: Dictionary(uniqueKeysWithValues: files), in: lesson)
   }
 
   private func openHoles() throws -> [OpenHole] {

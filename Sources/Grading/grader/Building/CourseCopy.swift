@@ -63,9 +63,7 @@ struct CourseCopy: Sendable {
   /// The submitted files of some labs, and the starter files in place of those that are missing.
   func addingStarterFiles(_ submittedFiles: [String: String], of lessons: [Lesson]) -> [String: String] {
     lessons.reduce(into: submittedFiles) { files, lesson in
-      files.merge(Self.adapting(starterFiles(lesson, beside: submittedFiles), to: submittedFiles)) { submitted, _ in
-        submitted
-      }
+      files.merge(starterFiles(lesson, beside: submittedFiles)) { submitted, _ in submitted }
     }
   }
 
@@ -84,22 +82,5 @@ struct CourseCopy: Sendable {
       try FileManager.default.removeItem(at: package.url(path))
     }
     for (path, text) in files where !path.hasPrefix("Labs/") { try package.writeIfChanged(text, to: path) }
-  }
-
-  /// Makes a lab's files use a declaration's former name if the submitted file that declares it predates the new name.
-  /// A submission that has only some of a lab's files then still compiles with the others.
-  private static func adapting(_ lab: [String: String], to submittedFiles: [String: String]) -> [String: String] {
-    let renames = lab.flatMap { path, text in
-      text.matches(of: /renamed: "(\w+)"\)\s+public (?:static let|typealias) (\w+)/).filter { rename in
-        let (_, currentName, _) = rename.output
-        return submittedFiles[path]?.contains(currentName) == false
-      }
-    }
-    return lab.mapValues { text in
-      renames.reduce(text) { text, rename in
-        let (_, currentName, formerName) = rename.output
-        return text.replacing(currentName, with: formerName)
-      }
-    }
   }
 }

@@ -7,11 +7,7 @@ import Foundation
 /// On Linux, a section of each object file lists the libraries that it needs, and `swiftc` passes that text to the
 /// linker as options. Code can write to any section (`@section`, SE-0492), and a linker option could overwrite any of
 /// the instructor's files.
-///
-///     grader check-objects FOLDER …
 struct LinkerCheck {
-  static let name = "check-objects"
-
   let objectFiles: [URL]
 
   /// Returns an error to report like a compiler error, or nil if the files are safe to link.
@@ -39,19 +35,5 @@ struct LinkerCheck {
       }
     #endif
     return nil
-  }
-}
-
-extension LinkerCheck {
-  /// Checks all object files below the folders that follow the command's name.
-  init(parsing commandLine: [String]) {
-    let folders = commandLine.dropFirst().map { Folder(URL(filePath: $0)) }
-    self.init(objectFiles: folders.flatMap { $0.files(in: "", endingIn: ".o").map($0.url) })
-  }
-
-  func run(on terminal: Terminal) throws -> ExitCode {
-    let diagnostic = try diagnostic()
-    if let diagnostic { terminal.printStatus(diagnostic) }
-    return ExitCode(isSuccess: diagnostic == nil)
   }
 }

@@ -75,7 +75,7 @@ struct Gradebook {
     self.roster = roster
     self.settings = settings
     self.rule = rule ?? .latest
-    // Release cd285d9e graded Gradescope's metadata file like a submission.
+    // Version 2 graded Gradescope's metadata file like a submission.
     let entries =
       grades.filter { $0.submission != SubmissionList.gradescopeMetadata }
       .map { Entry(name: $0.submission, author: $0.author, grade: $0) }

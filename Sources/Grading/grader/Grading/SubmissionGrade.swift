@@ -16,7 +16,7 @@ struct SubmissionGrade: Codable, Equatable {
   var visibility: GradescopeResults.Visibility?
   /// The maximum that `results.json` is scaled to; nil for the labs' own points.
   var assignmentPoints: Double?
-  /// How the submitted code was confined. Grades of release cd285d9e and earlier do not record it.
+  /// How the submitted code was confined. Grades before version 3 do not record it.
   var isolation: Isolation?
   /// The version of the course that the submission claims to come from. Grades before version 5 do not record it.
   var submissionVersion: CourseVersion?

@@ -6,7 +6,6 @@ struct SubmissionGrader: Sendable {
   let plan: GradingPlan
   /// The reference solution's results for each lesson.
   let references: [Lesson: ReferenceResults]
-  let firstRelease: FirstRelease
   var testers: [GradingTarget: LabTester] = [:]
 
   /// Grades all labs of the plan.
@@ -14,7 +13,7 @@ struct SubmissionGrader: Sendable {
     _ submission: Submission, at entry: SubmissionList.Entry, on terminal: Terminal
   ) throws -> SubmissionGrade {
     let seedBase = plan.seedBase(for: entry.attempt)
-    let labs = try gradeByVersion(submission, from: seedBase, on: terminal) { target in
+    let labs = try gradeLabs(of: submission) { target in
       terminal.printStatus("Grading \(target.title) …")
       var lab = try grade(target, of: submission, from: seedBase)
       lab.rubric = plan.rubric
@@ -96,8 +95,7 @@ extension SubmissionGrader {
       if target.stack == .reference { references[target.lesson] = try tester.referenceResults(on: context.terminal) }
       testers[target] = tester
     }
-    let firstRelease = FirstRelease(in: context.checkout, on: context.terminal)
-    self.init(plan: plan, references: references, firstRelease: firstRelease, testers: testers)
+    self.init(plan: plan, references: references, testers: testers)
   }
 }
 

@@ -22,7 +22,7 @@ struct TestGrade: Codable, Equatable {
   var failedRuns: [Run] = []
   /// The command that replays the first failed run.
   var replay: String?
-  /// The category of the most severe failure. Grades of release 1179732d and earlier do not record it.
+  /// The category of the most severe failure. Older grades may not record it.
   var category: Failure.Category?
   /// The rule that the reported failure violates.
   var rule: String?

@@ -119,7 +119,7 @@ struct GradeReports: Sendable {
     try output.write(Received(submissions: received.latestOfEach).json() + "\n", to: Self.receivedFile)
   }
 
-  /// The submissions that were received, but have no grade in this folder. Release cd285d9e did not list them.
+  /// The submissions that were received, but have no grade in this folder. Version 2 did not list them.
   func readUngraded(counting rule: AttemptRule) throws -> [ReceivedSubmission] {
     struct Version: Decodable { let format: Int }
     if let version: Version = try read(Self.receivedFile), version.format > Received.currentFormat {

@@ -54,7 +54,7 @@ extension SubmissionOrigin {
 
     let text = String(decoding: data, as: UTF8.self)
     let record = try? JSONDecoder().decode(Record.self, from: data)
-    // Versions 1 and 2 record only the name of the course. `LabVersion` tells them apart.
+    // Versions 1 and 2 record only the name of the course, so both count as version 2.
     let isCourse = record?.course == "RaftLabs" || text.contains(#"name: "RaftLabs""#)
     let statedVersion = CourseVersion(recordedIn: data) ?? CourseVersion(declaredIn: text)
     guard let version = statedVersion ?? (isCourse ? .second : nil) else { return nil }

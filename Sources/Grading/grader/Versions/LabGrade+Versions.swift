@@ -13,15 +13,6 @@ extension LabGrade {
       tests: TestGrade.notRun(reference))
   }
 
-  /// This grade from version 1's tests, converted to the maximum of the current ones.
-  func scaled(to maximum: Int) -> LabGrade {
-    var lab = self
-    lab.scaledTo = maximum
-    lab.remarks.append("written for course version \(testsVersion); \(points) of \(of) points scaled to \(lab.score)")
-    if points > 0 { lab.remarks.append("these tests ran in the submission's process, so their results can be forged") }
-    return lab
-  }
-
   var isWithheld: Bool { if case .withheld = state { true } else { isHeld } }
 
   /// The points and the maximum, as in `3 of 5`.

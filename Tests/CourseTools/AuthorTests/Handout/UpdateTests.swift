@@ -301,13 +301,33 @@ struct UpdateTests {
     }
   }
 
-  @Test("the record of each version can be read", arguments: [3, 4])
+  @Test("the record of each version can be read", arguments: 3...5)
   func readsRecord(version: Int) throws {
     let fixtures = Checkout(root: URL(filePath: #filePath).appending(path: "../../Fixtures").standardized)
     let record = try #require(try HandoutRecord(in: fixtures, at: "handout-\(version).json"))
     let path = "\(first.labFolder)/A.swift"
     #expect(record.originals(of: first) == [path: "hole(\"1.1\")\n"])
     #expect(record.files[path] == Handout.checksum(of: "hole(\"1.1\")\n", at: path))
+  }
+
+  @Test("a version 6 repository keeps the student's work, and loses the unedited files that the course has deleted")
+  func updatesVersion6() throws {
+    try withStudentRepo(labs: "1") { course, studentRepo in
+      let fixtures = Checkout(root: URL(filePath: #filePath).appending(path: "../../Fixtures").standardized)
+      let originals = try #require(try HandoutRecord(in: fixtures, at: "handout-6.json")).originals(of: first)
+      try FileManager.default.removeItem(at: studentRepo.root)
+      try studentRepo.write(fixtures.text(of: "handout-6.json"), to: HandoutRecord.file)
+      for (path, text) in originals { try studentRepo.write(text, to: path) }
+      try studentRepo.write("my work", to: "\(first.labFolder)/Mine.swift")
+      try studentRepo.write("{}", to: CourseSettings.file)
+      // The manifest is too long for a fixture, so this one counts as edited.
+      try studentRepo.write("let courseVersion = 6\n", to: "Package.swift")
+
+      let report = try update(studentRepo, from: course, "--force")
+      #expect(originals.count == 4 && Set(report.removed).isSuperset(of: originals.keys))
+      #expect(try studentRepo.text(of: "\(first.labFolder)/Mine.swift") == "my work")
+      #expect(studentRepo.courseVersion == .current)
+    }
   }
 
   @Test("an update names the labs that were already assigned, and are now marked differently")

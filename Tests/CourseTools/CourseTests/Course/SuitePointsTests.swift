@@ -70,9 +70,6 @@ struct SuitePointsTests {
       try suite.requireMatch(results, expecting: suite.names, of: lesson)
     }
     try check("A/b", "A/a")
-    // A test for version 2 of the course states its points itself, so it need not be in the table.
-    try suite.requireMatch(
-      [TestResult(test: "Older/own", title: "", points: 2, section: "")], expecting: [], of: lesson)
     #expect(
       try #require(throws: CommandError.self) { try check("A/a", "A/b", "A/c") }.message.contains("A/c is missing"))
     #expect(try #require(throws: CommandError.self) { try check("A/a") }.message.contains("list A/b, but no such test"))

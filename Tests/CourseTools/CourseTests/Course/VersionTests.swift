@@ -24,13 +24,13 @@ struct VersionTests {
   }
 
   @Test(
-    "progress files from every version are read, and only results for the current tests count", arguments: 1...4)
+    "progress files from every version are read, and only results for the current tests count", arguments: 1...6)
   func readsEveryVersion(version: Int) throws {
     try withProgress(fixtures.text(of: "progress-\(version).json")) { checkout in
       #expect(try checkout.progress.tests(of: lesson).map(\.test) == ["Quorums/majority", "LongRuns/faults"])
       #expect(try checkout.progress.hintsShown(for: "1.1") == 2)
       // Violations are recorded from version 4 on. Only the results of version 2 match the current tests.
-      #expect(try (checkout.progress.tests(of: lesson)[1].violation == .safety) == (version == 4))
+      #expect(try (checkout.progress.tests(of: lesson)[1].violation == .safety) == (version >= 4))
       let status = try LessonStatus(of: lesson, in: checkout)
       #expect(status.earned == (version == 2 ? 5 : 0))
       #expect((status.state == .outdated) == (version != 2))
@@ -78,13 +78,6 @@ struct VersionTests {
       #expect(printed.standardError.contains("It was moved to .replaced/progress/1"))
       #expect(try checkout.progress.hasStarted(lesson))
     }
-  }
-
-  @Test("a compile error in version 1 files gets a specific explanation")
-  func explainsOldFiles() {
-    let version = LabVersion(of: ["\(lesson.labFolder)/Election.swift": "func campaign() {}"], in: lesson)
-    let brokenBuild = BrokenBuild(output: CompilerOutput("", of: "/p"), lesson: lesson, source: .labs, version: version)
-    #expect(brokenBuild.text.contains("written for version 1 of the course"))
   }
 
   @Test("a recorded run in format 1 is shown in full, and a newer format is rejected")

@@ -115,7 +115,7 @@ struct DocumentationTests {
 
   @Test("tests mentioned in documented commands exist")
   func namedTests() throws {
-    // The CI stage `own-tests` runs the examples of the guide to writing tests.
+    // The CI stage `student` runs the examples of the guide to writing tests.
     let placeholders = ["TEST", "MyTests", "MyTests/isolatedLeader", "downtime"]
     for path in Self.documents {
       for arguments in try labCommands(in: path) where arguments.count > 2 {
@@ -163,9 +163,8 @@ struct DocumentationTests {
   func stages() throws {
     for path in Self.documents {
       let stages = try checkout.text(of: path).matches(of: /\.ci\/run((?: [a-z][a-z0-9-]*)+)/)
-        .flatMap { $0.1.split(separator: " ") }.filter { !["affected", "all", "list"].contains($0) }
-      let scripts = stages.map { $0.firstMatch(of: /^(zoo|designs|steps)-/)?.1 ?? $0 }
-      #expect(scripts.filter { !checkout.exists(".ci/stages/\($0).sh") } == [], "\(path)")
+        .flatMap { $0.1.split(separator: " ") }.filter { !["all", "soak"].contains($0) }
+      #expect(stages.filter { !checkout.exists(".ci/stages/\($0).sh") } == [], "\(path)")
     }
   }
 }

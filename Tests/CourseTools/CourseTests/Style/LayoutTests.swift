@@ -98,10 +98,7 @@ struct LayoutTests {
   func mentionedPaths() throws {
     let files = ["README.md"] + ["Notes", "Labs", "Sources", ".ci", ".github"].flatMap(checkout.files(below:))
     // These files describe older layouts.
-    let exempt = [
-      "formats.md", "Layout.swift", "CourseVersion.swift", "handout-2.json", "FirstRelease+Patches.swift",
-      "ExistingHandout.swift", "upgrade.sh", "compatibility.sh",
-    ]
+    let exempt = ["formats.md", "Layout.swift", "CourseVersion.swift", "handout-2.json", "ExistingHandout.swift"]
     for file in files where !file.hasSuffix(".png") && !exempt.contains(where: file.hasSuffix) {
       let lines = try checkout.text(of: file).lines.filter { line in
         ["Sources/", "Tests/", "Notes/"].contains { line.containsBytes($0) }

@@ -31,7 +31,6 @@ struct OwnTestFilesTests {
       ("Parts/More.swift", "extension Votes { @Test func early() {} }", true),
       ("Copy.swift", #"struct Copy { @Test(.graded("§5")) func late() {} }"#, true),
       ("MyHelpers.swift", "func helper() {}", true), ("Helpers.swift", "func helper() {}", false),
-      ("Old.swift", #"struct Old { @Test(.graded(2, "§5")) func late() {} }"#, false),
       ("Hidden/Secret.swift", "struct Secret { @Test func late() {} }", false),
     ])
   func classifies(name: String, text: String, isOwn: Bool) throws {

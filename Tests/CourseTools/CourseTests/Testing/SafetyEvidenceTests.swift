@@ -39,7 +39,9 @@ struct SafetyEvidenceTests {
     var grade = Grade(lesson: lesson, source: .labs, results: results, openHoles: open)
     let rubric = try #require(try Checkout.repository.settings(for: [lesson]).rubric)
     grade.rubric = rubric
-    grade.mark = Mark(of: PointsTable().markedTests(with: results), inLab: 6, by: rubric)
+    var table = PointsTable()
+    try table.add(results.map { "\($0.test) \($0.points)" }.joined(separator: "\n"), from: "")
+    grade.mark = Mark(of: table.markedTests(with: results), inLab: 6, by: rubric)
     return Report(grade: grade, terminal: Terminal(columns: 80))
   }
 

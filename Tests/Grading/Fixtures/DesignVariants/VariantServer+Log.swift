@@ -4,7 +4,7 @@ import Vocabulary
 extension VariantServer {
   /// The position just before the first entry in the log.
   public var base: LogPosition { snapshot?.last ?? .origin }
-  var baseIndex: Int { snapshot?.last.index.place ?? 0 }
+  var baseIndex: Int { snapshot?.last.index.intValue ?? 0 }
   var lastIndex: Int { baseIndex + log.count }
 
   func index(_ i: Int) -> Index { Index(UInt64(i)) }
@@ -14,7 +14,7 @@ extension VariantServer {
 
   /// Whether the log or the snapshot covers a position in the leader's log.
   func contains(_ position: LogPosition) -> Bool {
-    let i = position.index.place
+    let i = position.index.intValue
     return i < baseIndex || (i <= lastIndex && term(at: i) == position.term)
   }
 
@@ -37,7 +37,7 @@ extension VariantServer {
   }
 
   mutating func accept(_ request: AppendEntries) -> AppendEntries.Reply.Outcome {
-    var i = request.previous.index.place
+    var i = request.previous.index.intValue
     if Choice.acksCommitIndex.isOn && i < commitIndex { return .matched(through: index(commitIndex)) }
     guard contains(request.previous) else {
       let hint = hint(for: request.previous)
@@ -50,12 +50,12 @@ extension VariantServer {
       if i > baseIndex && i <= lastIndex && term(at: i) != entry.term { truncate(after: i - 1) }
       if i > lastIndex { append(entry) }
     }
-    commit(through: min(request.commitIndex.place, i))
+    commit(through: min(request.commitIndex.intValue, i))
     return .matched(through: index(i))
   }
 
   private func hint(for previous: LogPosition) -> LogPosition {
-    let rejected = previous.index.place
+    let rejected = previous.index.intValue
     var hint = max(baseIndex, min(rejected - 1, lastIndex))
     if Choice.firstOfTermHint.isOn {
       while rejected <= lastIndex && hint > commitIndex && term(at: hint) == term(at: rejected) { hint -= 1 }

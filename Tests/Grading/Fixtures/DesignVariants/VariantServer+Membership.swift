@@ -23,7 +23,7 @@ extension VariantServer {
   }
 
   var isSticky: Bool { role == .leader || hasRecentLeader }
-  var hasUnfinishedChange: Bool { configuration.isJoint || configurationIndex.place > commitIndex }
+  var hasUnfinishedChange: Bool { configuration.isJoint || configurationIndex.intValue > commitIndex }
 
   /// The voters of the committed configuration and of all later ones.
   var possibleVoters: ServerSet {
@@ -85,7 +85,7 @@ extension VariantServer {
     catchUp?.beats += 1
     let lagging = laggingNewcomers
     for id in lagging { followers[id]?.beatsWithoutProgress += 1 }
-    let stalled = lagging.filter { followers[$0]?.beatsWithoutProgress ?? 0 >= settings.membership.patience }
+    let stalled = lagging.filter { followers[$0]?.beatsWithoutProgress ?? 0 >= settings.membership.timeoutHeartbeats }
     if !stalled.isEmpty { abortChange(becauseOf: ServerSet(stalled)) }
   }
 
@@ -96,7 +96,7 @@ extension VariantServer {
 
   /// Takes the next step of a change. Returns whether another may be due.
   mutating func advanceChange() -> Bool {
-    guard term(at: commitIndex) == currentTerm, configurationIndex.place <= commitIndex else { return false }
+    guard term(at: commitIndex) == currentTerm, configurationIndex.intValue <= commitIndex else { return false }
     if let catchUp {
       guard laggingNewcomers.isEmpty else { return false }
       finishRound(catchUp)
@@ -126,7 +126,7 @@ extension VariantServer {
     owesOutcome = false
     let members = configuration.members
     for (id, follower) in followers where !members.contains(id) && follower.beatsUntilRemoval == nil {
-      followers[id]?.beatsUntilRemoval = settings.membership.patience
+      followers[id]?.beatsUntilRemoval = settings.membership.timeoutHeartbeats
     }
     if configuration.voters.contains(me) { return }
     for id in followerIDs { sendAppend(to: id, withEntries: false) }

@@ -55,9 +55,9 @@ extension VariantServer {
   mutating func handle(_ reply: AppendEntries.Reply, from id: ServerID) {
     guard let follower = followers[id], reply.number >= follower.minReplyNumber else { return }
     switch reply.outcome {
-    case .matched(let through): recordMatch(of: id, through: through.place)
+    case .matched(let through): recordMatch(of: id, through: through.intValue)
     case .conflict(let rejected, let hint) where reply.number >= follower.minConflictNumber:
-      backUp(id, from: rejected.index.place, hint: hint, number: reply.number)
+      backUp(id, from: rejected.index.intValue, hint: hint, number: reply.number)
     default: break
     }
   }
@@ -69,14 +69,14 @@ extension VariantServer {
     }
     if match + 1 >= follower.nextIndex { (follower.nextIndex, follower.isProbing) = (match + 1, false) }
     follower.inFlight.removeAll { $0 <= match }
-    if let last = follower.transfer?.snapshot.last, follower.nextIndex > last.index.place { follower.transfer = nil }
+    if let last = follower.transfer?.snapshot.last, follower.nextIndex > last.index.intValue { follower.transfer = nil }
     followers[id] = follower
   }
 
   private mutating func backUp(_ id: ServerID, from rejected: Int, hint: LogPosition, number: RequestNumber) {
     guard var follower = followers[id], rejected > 0, rejected < follower.nextIndex else { return }
     if (Self.resends || follower.isProbing) && rejected != follower.nextIndex - 1 { return }
-    var previous = min(rejected - 1, hint.index.place)
+    var previous = min(rejected - 1, hint.index.intValue)
     let contradictsMatch = (Choice.hintRevealsWipe.isOn ? previous : rejected - 1) < follower.matchIndex
     if Self.detectsLostDisks && contradictsMatch && number >= follower.numberAfterMatch {
       (follower.matchIndex, follower.minReplyNumber) = (0, nextNumber)

@@ -14,11 +14,11 @@ extension VariantServer {
 
   /// Replaces the log through `last` with a snapshot.
   public mutating func compact(through last: Index, _ data: [UInt8]) -> (Compaction, [Effect]) {
-    let i = last.place
+    let i = last.intValue
     if i <= baseIndex { return (.outdated(by: base), []) }
     if i > commitIndex { return (.beyondCommitted(index(commitIndex)), []) }
-    if data.count > Compaction.largestSnapshot { return (.tooLarge, []) }
-    if beatsUntilCompaction > 0 && log.reduce(0, { $0 + $1.size }) < settings.snapshots.largestLog {
+    if data.count > Compaction.maxSnapshotSize { return (.tooLarge, []) }
+    if beatsUntilCompaction > 0 && log.reduce(0, { $0 + $1.size }) < settings.snapshots.maxLogSize {
       return (.postponed, [])
     }
     // A snapshot must contain a configuration, and a new server may not have received one yet.
@@ -28,8 +28,8 @@ extension VariantServer {
   }
 
   private mutating func save(_ new: Snapshot) {
-    if contains(new.last) { log.removeFirst(new.last.index.place - baseIndex) } else { truncate(after: baseIndex) }
-    configurationIndexes.removeAll { $0 <= new.last.index.place }
+    if contains(new.last) { log.removeFirst(new.last.index.intValue - baseIndex) } else { truncate(after: baseIndex) }
+    configurationIndexes.removeAll { $0 <= new.last.index.intValue }
     snapshot = new
   }
 
@@ -42,9 +42,9 @@ extension VariantServer {
 
   mutating func accept(_ request: InstallSnapshot) -> InstallSnapshot.Reply.Outcome {
     let last = request.snapshot.last
-    if last.index.place <= commitIndex || (contains(last) && !Choice.saveSnapshotKeepSuffix.isOn) {
+    if last.index.intValue <= commitIndex || (contains(last) && !Choice.saveSnapshotKeepSuffix.isOn) {
       (partialSnapshot, partialData) = (nil, [])
-      if !Choice.noCommitFromSnapshot.isOn { commit(through: last.index.place) }
+      if !Choice.noCommitFromSnapshot.isOn { commit(through: last.index.intValue) }
       return .installed(through: last.index)
     }
     if partialSnapshot != request.snapshot || (Choice.offsetZeroRestarts.isOn && request.offset == 0) {
@@ -65,7 +65,7 @@ extension VariantServer {
     if !Choice.neverPostpone.isOn { beatsUntilCompaction = 10 }
     switch reply.outcome {
     case .refused: break
-    case .installed(let through): recordMatch(of: id, through: through.place)
+    case .installed(let through): recordMatch(of: id, through: through.intValue)
     case .received(let last, let bytes):
       guard let transfer = follower.transfer, transfer.snapshot.last == last, reply.number >= transfer.minReplyNumber,
         bytes != transfer.offset, 0...transfer.snapshot.data.count ~= bytes

@@ -38,9 +38,9 @@ public struct VariantServer: Hashable, Sendable {
     _ id: ServerID, in configuration: Configuration, settings: Settings, from disk: DiskImage
   ) -> (Self, [Effect]) {
     var server = Self(
-      me: id, initialConfiguration: configuration, settings: settings, currentTerm: disk.kept.term,
-      votedFor: Choice.unsafeForgetVote.isOn ? nil : disk.kept.vote, snapshot: disk.kept.snapshot)
-    for entry in disk.kept.entries { server.append(entry) }
+      me: id, initialConfiguration: configuration, settings: settings, currentTerm: disk.savedState.term,
+      votedFor: Choice.unsafeForgetVote.isOn ? nil : disk.savedState.vote, snapshot: disk.savedState.snapshot)
+    for entry in disk.savedState.entries { server.append(entry) }
     server.commitIndex = server.baseIndex
     if let snapshot = server.snapshot { server.effects.append(.restore(snapshot)) }
     if server.isQuorum([id]) && !Choice.soloWaits.isOn { server.startElection() } else { server.resetElectionTimer() }

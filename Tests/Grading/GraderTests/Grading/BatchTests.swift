@@ -26,9 +26,8 @@ struct BatchTests {
         options: options,
         reports: GradeReports(in: URL(filePath: output)), context: Context(checkout: folder, terminal: printed.terminal)
       )
-      // No lab is graded, so neither the reference results nor the grader of the first release is used.
-      let submissionGrader = SubmissionGrader(
-        plan: plan, references: [:], firstRelease: FirstRelease(in: folder, on: .silent))
+      // No lab is graded, so the reference results are not used.
+      let submissionGrader = SubmissionGrader(plan: plan, references: [:])
       try batch.grade(with: submissionGrader, jobs: 1)
       let error = #expect(throws: CommandError.self) { try batch.requireAllGraded() }
       #expect(error?.message.contains("ben") == true)
@@ -50,8 +49,7 @@ struct BatchTests {
       var options = try GradeOptions(parsing: [folder.url("ann").path, "--output", "grades"])
       options.labs = []
       let plan = try GradingPlan.sample(for: options)
-      let submissionGrader = SubmissionGrader(
-        plan: plan, references: [:], firstRelease: FirstRelease(in: folder, on: .silent))
+      let submissionGrader = SubmissionGrader(plan: plan, references: [:])
       let reports = GradeReports(in: folder.url("grades"))
       let arrivalTimes = try ["a", "a", "b"].enumerated().flatMap { time, code in
         try folder.write(code, to: "ann/\(Lesson.all[0].labFolder)/Election.swift")

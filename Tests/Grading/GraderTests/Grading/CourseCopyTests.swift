@@ -7,18 +7,6 @@ import Testing
 
 @Suite("The course copy used to build submissions", .deadline)
 struct CourseCopyTests {
-  @Test("a submission with only some files of an earlier release gets the others with that release's names")
-  func usesNamesOfEarlierRelease() throws {
-    let component = "Labs/7-Availability/Tenure.swift"
-    let server = "Labs/7-Availability/AvailableServer.swift"
-    let copy = try CourseCopy(of: .repository)
-    // An earlier release named the type of the leader's state `Tenure`.
-    let earlierReleaseFiles = copy.addingStarterFiles([component: "public struct Tenure {}"], of: Lesson.all)
-    #expect(earlierReleaseFiles[server]?.contains("var tenure: Tenure?") == true)
-    let currentReleaseFiles = copy.addingStarterFiles([component: try #require(copy.files[component])], of: Lesson.all)
-    #expect(currentReleaseFiles[server] == copy.files[server])
-  }
-
   @Test("stray files in Labs/ are not copied")
   func omitsStrayFiles() throws {
     let files = [

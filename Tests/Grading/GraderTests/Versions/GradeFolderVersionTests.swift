@@ -25,11 +25,17 @@ struct GradeFolderVersionTests {
     return printed.standardOutput + printed.standardError
   }
 
-  /// Runs `body` with copies of the grade folders of course versions 1 to 6, each named after its version.
+  /// Runs `body` with copies of the grade folders of course versions 1 to 6, each named after its version. The folder
+  /// `current` is version 6's with this version's number, because the format is the same.
   private func withFolders(_ body: (Checkout) throws -> Void) throws {
     try withCheckout(of: ["bob/Labs/a.swift"]) { folder in
       for version in 1...6 {
         try FileManager.default.copyContents(at: Fixture.url("grades-\(version)"), to: folder.url("\(version)"))
+      }
+      for file in folder.entries(in: "6") where file.hasSuffix(".json") {
+        let text = try folder.text(of: "6/\(file)")
+        try folder.write(
+          text.replacing(#"Version" : 6"#, with: #"Version" : \#(CourseVersion.current)"#), to: "current/\(file)")
       }
       try body(folder)
     }
@@ -45,7 +51,7 @@ struct GradeFolderVersionTests {
 
   @Test(
     "merge rebuilds the gradebook, and labels older grades",
-    arguments: [(1, "85"), (2, "50"), (3, "50"), (4, "60"), (5, "60")])
+    arguments: [(1, "85"), (2, "50"), (3, "50"), (4, "60"), (5, "60"), (6, "60")])
   func mergesOlderGrades(version: Int, mark: String) throws {
     try withFolders { folder in
       try folder.write("name,id\nAlice Example,4101\n", to: "class.csv")
@@ -66,19 +72,32 @@ struct GradeFolderVersionTests {
     }
   }
 
+  @Test("a folder that version 6 graded opens with its stored roster, and gives the same import file")
+  func opensGradedFolder() throws {
+    try withCheckout(of: []) { folder in
+      try FileManager.default.copyContents(at: Fixture.url("grades-6-graded"), to: folder.url("old"))
+      try run("merge @old --output @new", in: folder)
+      #expect(try folder.bytes(of: "new/roster.csv") == folder.bytes(of: "old/roster.csv"))
+      #expect(try folder.text(of: "new/roster.csv").contains("4101,60.00"))
+      let grades = ["old", "new"].map { GradeReports(in: folder.url($0)).readGrades() }
+      #expect(grades[0] == grades[1] && grades[0].first?.labs.first?.tests.isEmpty == false)
+    }
+  }
+
   @Test("current grades have no label, and keep the student's mark and the commit")
   func mergesCurrent() throws {
     try withFolders { folder throws in
-      let report = try run("merge @6 --output @new", in: folder)
+      let report = try run("merge @current --output @new", in: folder)
       #expect(!report.contains("tests of course") && report.contains("showed 100, but the grader gives 60"))
       #expect(refusal(of: "merge @5 --output @new", in: folder).contains("commit 0123456789ab, with local edits"))
     }
   }
 
-  @Test("older grades are never mixed with current ones", arguments: 1...5)
+  @Test("older grades are never mixed with current ones", arguments: 1...6)
   func refusesToMix(version: Int) throws {
     try withFolders { folder in
-      #expect(refusal(of: "merge @6 @\(version) --output @all", in: folder).contains("(\(version), not 6)"))
+      let message = refusal(of: "merge @current @\(version) --output @all", in: folder)
+      #expect(message.contains("(\(version), not \(CourseVersion.current))"))
       #expect(
         refusal(of: "@bob --output @\(version)", in: folder).contains(
           "To finish the assignment with its original tests"))

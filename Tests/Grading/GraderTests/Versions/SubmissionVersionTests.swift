@@ -16,25 +16,16 @@ struct SubmissionVersionTests {
     try Submission(at: Fixture.url("archive-\(version).zip"), of: .repository)
   }
 
-  /// A grader in a folder without Git history, which therefore cannot check out the tests of course version 1.
-  private func makeGrader(flags: String = "--labs 1", in folder: Checkout) throws -> SubmissionGrader {
-    let plan = try GradingPlan.sample(for: .sample("--seed-base 7 \(flags)"))
-    return SubmissionGrader(plan: plan, references: [:], firstRelease: FirstRelease(in: folder, on: .silent))
+  private func makeGrader() throws -> SubmissionGrader {
+    SubmissionGrader(plan: try GradingPlan.sample(for: .sample("--seed-base 7 --labs 1")), references: [:])
   }
 
-  /// Grades these files, with `manifest` as their `submission.json`. The stubbed tests report a compile error.
+  /// Grades a submission with stubbed tests, which end in this state.
   private func grade(
-    _ files: [String: String], manifest: String = "{}", flags: String = "--labs 1"
+    _ submission: Submission, as state: LabGrade.State = .notCompiled("error")
   ) throws -> SubmissionGrade {
-    var labs: [LabGrade] = []
-    try withCheckout(of: []) { folder in
-      for (path, text) in files.merging(["submission.json": manifest], uniquingKeysWith: { $1 }) {
-        try folder.write(text, to: "alice/\(path)")
-      }
-      let submission = try Submission(at: folder.url("alice"), of: .repository)
-      labs = try makeGrader(flags: flags, in: folder).gradeByVersion(submission, from: 7, on: .silent) {
-        LabGrade(lesson: $0.lesson.number, title: "", stack: $0.stack, state: .notCompiled("error"), tests: [])
-      }
+    let labs = try makeGrader().gradeLabs(of: submission) {
+      LabGrade(lesson: $0.lesson.number, title: "", stack: $0.stack, state: state, tests: [])
     }
     return SubmissionGrade(submission: "alice", digest: "1", labs: labs)
   }
@@ -46,11 +37,19 @@ struct SubmissionVersionTests {
     return grade
   }
 
-  @Test("archives from every version are recognized", arguments: [(1, LabVersion.first), (2, .current), (3, .current)])
-  func recognizesArchives(number: Int, version: LabVersion) throws {
-    let submission = try archive(number)
-    #expect(submission.files.count == 2 && submission.remarks.isEmpty && submission.newerVersion == nil)
-    #expect(LabVersion(of: submission.files(of: Lesson.all[0]), in: Lesson.all[0]) == version)
+  @Test("an archive of every version opens with all its files", arguments: 1...6)
+  func opensArchives(version: Int) throws {
+    let submission = try archive(version)
+    #expect(submission.files(of: Lesson.all[0]).count == (version == 6 ? 4 : 2))
+    #expect(submission.remarks.isEmpty && submission.newerVersion == nil)
+  }
+
+  @Test("version 6's archive of all ten labs has their code, marks and answers")
+  func opensWholeCourse() throws {
+    let submission = try Submission(at: Fixture.url("archive-6-solved.zip"), of: .repository)
+    #expect(Lesson.all.map { submission.files(of: $0).count } == [4, 4, 10, 8, 7, 14, 8, 10, 7, 13])
+    #expect(submission.origin?.results.map(\.mark) == Array(repeating: 100, count: 10))
+    #expect(submission.answers[1] == "Any two majorities overlap.\n" && submission.remarks.isEmpty)
   }
 
   /// A submission's origin is what its `submission.json` claims about the course that it comes from.
@@ -93,55 +92,31 @@ struct SubmissionVersionTests {
     }
   }
 
-  @Test("no current lab or solution is mistaken for an old one", arguments: Lesson.all)
-  func recognizesCurrentFiles(lesson: Lesson) throws {
-    for folder in [lesson.labFolder, lesson.sourceFolder] {
-      let files = try Checkout.repository.sources(in: folder)
-      #expect(!files.isEmpty)
-      for (path, text) in files { #expect(LabVersion(of: [path: text], in: lesson) == .current, "\(path)") }
-    }
-  }
-
-  @Test("a broken current submission gets 0, even if its manifest and helper names suggest version 1")
-  func ignoresClaims() throws {
-    var files = try archive(3).files(of: Lesson.all[0])
-    files["\(Lesson.all[0].labFolder)/Helpers.swift"] = "func tally( // campaign, stepsDown"
-    let grade = try grade(files, manifest: #"{"courseVersion": 1, "version": "\#(FirstRelease.commit)"}"#)
-    #expect(try MergeResult(grades: [grade], roster: Array("name\nalice\n".utf8)).marks() == ["0.00"])
-  }
-
-  @Test(
-    "if its release is missing from the git history, an old submission gets no mark and the report explains the fix")
-  func withholdsOld() throws {
-    let grade = try grade(
-      archive(1).files(of: Lesson.all[0]), manifest: #"{"courseVersion": 3}"#, flags: "--labs 1 --parts")
+  @Test("an older archive that does not compile gets no mark, and the report names version 6", arguments: 1...5)
+  func withholdsOlder(version: Int) throws {
+    let grade = try grade(archive(version))
     let result = try MergeResult(grades: [grade], roster: Array("name\nalice\n".utf8))
-    #expect(result.marks() == [""] && result.report.contains("git fetch --unshallow"))
-    #expect(result.table.contains("alice,,0,,0,,"))
+    #expect(result.marks() == [""] && result.report.contains("Grade it with version 6"))
     #expect(GradescopeResults(grade).score == nil)
     #expect(try grade.json().contains(#""points" : null"#))
   }
 
+  @Test("an older archive that compiles is graded, and a compile error in version 6's is not blamed on its version")
+  func gradesCompatible() throws {
+    #expect(try grade(archive(2), as: .graded).labs.map(\.state) == [.graded])
+    #expect(try grade(archive(6)).labs.map(\.state) == [.notCompiled("error")])
+  }
+
   @Test("a newer submission gets no mark, even if no lab is found in it", arguments: [electionPath, "Work/Vote.swift"])
   func withholdsNewer(path: String) throws {
-    let grade = try grade([path: "let a = 1"], manifest: #"{"courseVersion": 99, "files": 3}"#)
-    #expect(grade.isWithheld && grade.reviewReason?.contains("newer version of RaftLabs (99") == true)
+    try withCheckout(of: ["alice/\(path)"]) { folder in
+      try folder.write(#"{"courseVersion": 99, "files": 3}"#, to: "alice/submission.json")
+      let grade = try grade(Submission(at: folder.url("alice"), of: .repository))
+      #expect(grade.isWithheld && grade.reviewReason?.contains("newer version of RaftLabs (99") == true)
+    }
   }
 
-  @Test("a lab that mixes files from both versions and fails to compile gets no mark")
-  func withholdsMixed() throws {
-    var files = try archive(3).files(of: Lesson.all[0])
-    files[Self.electionPath] = try archive(1).files(of: Lesson.all[0])[Self.electionPath]
-    #expect(try grade(files).reviewReason?.contains("files of course version 1 (\(Self.electionPath))") == true)
-  }
-
-  @Test("a version 1 submission is flagged for review if a requested lab did not exist in that version")
-  func withholdsLaterLabs() throws {
-    let files = ["\(Lesson.all[5].labFolder)/WaitingClients.swift": "struct WaitingClients {}"]
-    #expect(try grade(files, flags: "--labs 7").reviewReason?.contains("--labs 1-6") == true)
-  }
-
-  @Test("old points are scaled to the current maximum, also after a merge")
+  @Test("stored points of version 1 keep the scale of their folder, also after a merge")
   func scalesOldPoints() throws {
     var grade = try scaledGrade()
     let score: Double = try #require(GradescopeResults(grade).score)
@@ -154,29 +129,13 @@ struct SubmissionVersionTests {
     #expect(result.report.contains("tests of course version 1") && result.report.contains("forge"))
   }
 
-  @Test("a timeout in version 1's tests counts only if it recurs")
-  func confirmsTimeouts() throws {
-    /// The number of failures that count, given the tests that time out in each successive run.
-    func failureCount(timeouts: [String]...) throws -> Int {
-      var remainingRuns = timeouts[...]
-      let labs = try FirstRelease.confirmingTimeouts {
-        let tests = remainingRuns.removeFirst().map { SampleGrades.failed($0, of: 1, "did not come to an end in 5 s") }
-        return [SampleGrades.lab(1, .reference, tests)]
-      }
-      return labs[0].tests.count
-    }
-    #expect(try failureCount(timeouts: []) == 0)
-    #expect(try failureCount(timeouts: ["a"], []) == 0)
-    #expect(try failureCount(timeouts: ["a"], ["a"]) == 1)
-    #expect(throws: CommandError.self) { try failureCount(timeouts: ["a"], ["b"]) }
-  }
-
   @Test("a withheld mark is retried on the next run, and never replaces a grade in a run or a merge")
   func retriesWithheldMark() throws {
-    try withCheckout(of: ["Package.swift"]) { folder in
+    try withCheckout(of: ["Package.swift", "alice/\(Self.electionPath)"]) { folder in
+      try folder.write(#"{"courseVersion": 99}"#, to: "alice/submission.json")
       let output = folder.url("grades")
-      let options = try GradeOptions(parsing: [Fixture.url("archive-1.zip").path, "--output", output.path])
-      let submissionGrader = try makeGrader(in: folder)
+      let options = try GradeOptions(parsing: [folder.url("alice").path, "--output", output.path])
+      let submissionGrader = try makeGrader()
       let reports = GradeReports(in: output)
       /// Grades the batch, and returns whether it reused the stored grade.
       func gradeAndCheckReuse() throws -> Bool {
@@ -192,9 +151,9 @@ struct SubmissionVersionTests {
       let withheldGrade = try #require(reports.readGrades().first)
       var completeGrade = withheldGrade
       completeGrade.labs = try scaledGrade().labs
-      try SampleGrades.write([withheldGrade], to: folder.url("shallow"))
+      try SampleGrades.write([withheldGrade], to: folder.url("withheld"))
       try SampleGrades.write([completeGrade], to: output)
-      try MergeCommand(parsing: [folder.url("shallow").path, "--output", output.path])
+      try MergeCommand(parsing: [folder.url("withheld").path, "--output", output.path])
         .run(in: Context(checkout: folder, terminal: .silent))
       #expect(try gradeAndCheckReuse() && reports.readGrades().map(\.score) == ["56 of 66"])
     }

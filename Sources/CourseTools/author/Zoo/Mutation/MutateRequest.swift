@@ -19,9 +19,8 @@ struct MutateRequest: Equatable {
 
 extension MutateRequest {
   init(parsing rawArguments: ArraySlice<String>) throws {
-    // `--write` saved data that `lab test` no longer needs. Scripts may still pass it.
     let arguments = try Arguments(
-      rawArguments, of: Self.name, flags: ["--list", "--write"], values: ["--kind", "--sample", "--jobs", "--format"])
+      rawArguments, of: Self.name, flags: ["--list"], values: ["--kind", "--sample", "--jobs", "--format"])
     lesson = try arguments.lesson(for: Self.name)
     files = Array(arguments.operands.dropFirst())
     sample = try arguments.sample(of: "mutation")

@@ -16,7 +16,8 @@ public struct ElectingServer: RaftServer {
     _ id: ServerID, in configuration: Configuration, settings: Settings, from disk: DiskImage
   ) -> (ElectingServer, [Effect]) {
     var server = ElectingServer(
-      id: id, configuration: configuration, settings: settings.election, term: disk.kept.term, vote: disk.kept.vote)
+      id: id, configuration: configuration, settings: settings.election, term: disk.savedState.term,
+      vote: disk.savedState.vote)
     let effects =
       configuration.hasQuorum([id]) ? server.campaign() : [.arm(.election, settings.election.timeout)]
     return (server, effects)

@@ -33,8 +33,8 @@ public struct ReplicatingServer: ReplicatedLog {
     _ id: ServerID, in configuration: Configuration, settings: Settings, from disk: DiskImage
   ) -> (ReplicatingServer, [Effect]) {
     var server = ReplicatingServer(
-      id: id, configuration: configuration, settings: settings, term: disk.kept.term, vote: disk.kept.vote,
-      entries: disk.kept.entries)
+      id: id, configuration: configuration, settings: settings, term: disk.savedState.term, vote: disk.savedState.vote,
+      entries: disk.savedState.entries)
     let effects =
       configuration.hasQuorum([id]) ? server.campaign() : [.arm(.election, settings.election.timeout)]
     return (server, effects)
@@ -62,13 +62,13 @@ public struct ReplicatingServer: ReplicatedLog {
   }
 
   func has(_ position: LogPosition) -> Bool {
-    let index = position.index.place
+    let index = position.index.intValue
     return index <= entries.count && self.position(index) == position
   }
 
   /// The highest position that a log which holds `other` may share.
   func shared(with other: LogPosition) -> LogPosition {
-    var index = min(entries.count, other.index.place)
+    var index = min(entries.count, other.index.intValue)
     while index > 0, entries[index - 1].term > other.term { index -= 1 }
     return position(index)
   }
@@ -119,13 +119,13 @@ public struct ReplicatingServer: ReplicatedLog {
       let outcome = AppendEntries.Reply.Outcome.conflict(at: request.previous, hint: shared(with: request.previous))
       return effects + [.send(.appendEntriesReply(request.reply(outcome, in: term)), to: sender)]
     }
-    var place = request.previous.index.place
+    var place = request.previous.index.intValue
     for entry in request.entries {
       if place < entries.count, entries[place].term != entry.term { entries.removeSubrange(place...) }
       if place == entries.count { entries.append(entry) }
       place += 1
     }
-    effects += commit(min(request.commitIndex.place, place))
+    effects += commit(min(request.commitIndex.intValue, place))
     return effects + [
       .send(.appendEntriesReply(request.reply(.matched(through: request.lastIndex), in: term)), to: sender)
     ]
@@ -136,14 +136,14 @@ public struct ReplicatingServer: ReplicatedLog {
     switch reply.outcome {
     case .refused: return []
     case .matched(let index):
-      let index = index.place
+      let index = index.intValue
       guard index <= entries.count else { return [] }
       if index > follower.match { (follower.match, follower.confirmed) = (index, number) }
       follower.next = max(follower.next, follower.match + 1)
       follower.inFlight.removeAll { $0 <= follower.match }
       if follower.next == follower.match + 1 { (follower.isProbing, follower.isAsked) = (false, false) }
     case .conflict(let position, let hint):
-      let index = position.index.place
+      let index = position.index.intValue
       guard index > 0 else { return [] }
       if index <= follower.match, reply.number >= follower.confirmed { (follower.match, follower.first) = (0, number) }
       if index > follower.match, index < follower.next {

@@ -26,7 +26,8 @@ public struct Durable<Server: ReplicatedLog>: ReplicatedLog {
       throw BootFailure(
         "the file \"state\" is damaged at byte \(place): \(error.description). Do not start this server")
     }
-    let (server, effects) = try Server.boot(id, in: configuration, settings: settings, from: DiskImage(kept: state))
+    let (server, effects) = try Server.boot(
+      id, in: configuration, settings: settings, from: DiskImage(savedState: state))
     var durable = Durable(server: server, saved: state, length: place)
     let repair: [Effect] = place < file.count ? [.write(.cut("state", to: place)), .sync] : []
     let saving = durable.save()

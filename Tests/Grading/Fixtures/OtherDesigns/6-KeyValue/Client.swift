@@ -61,7 +61,7 @@ public struct Client: ServiceClient {
       failedServers.insert(target)
       leader = nil
     }
-    let maxTimeout = settings.longestRetry
+    let maxTimeout = settings.maxRetryTimeout
     timeout = min(timeout.lowerBound * 2, maxTimeout / 2)...min(timeout.upperBound * 2, maxTimeout)
     return send()
   }

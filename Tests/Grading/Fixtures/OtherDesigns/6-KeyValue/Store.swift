@@ -53,7 +53,7 @@ public struct Store: StateMachine {
       result = .swapped(true)
     case .put, .delete: break
     }
-    if let new, new.count > StoreCommand.longestValue { return .tooLong }
+    if let new, new.count > StoreCommand.maxValueLength { return .tooLong }
     if old != nil { pairs.remove(at: place) }
     if let new { pairs.insert(Pair(key: key, value: new), at: place) }
     return result
@@ -62,7 +62,7 @@ public struct Store: StateMachine {
   /// Why a command is invalid.
   public func validationError(for command: [UInt8]) -> String? {
     guard let command = try? StoreCommand(command) else { return "these bytes are no command" }
-    let isLong = command.key.utf8.count > StoreCommand.longestKey
-    return isLong || command.value?.count ?? 0 > StoreCommand.longestValue ? "the key or the value is too long" : nil
+    let isLong = command.key.utf8.count > StoreCommand.maxKeyLength
+    return isLong || command.value?.count ?? 0 > StoreCommand.maxValueLength ? "the key or the value is too long" : nil
   }
 }

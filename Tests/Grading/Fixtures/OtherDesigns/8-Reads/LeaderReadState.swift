@@ -66,7 +66,7 @@ struct LeaderReadState: Hashable {
 
   /// Begins a lease right before heartbeats leave.
   mutating func beginLease(with heartbeats: [Effect], _ settings: Settings) -> [Effect] {
-    guard !areLeasesRevoked, settings.reads.way == .lease else { return [] }
+    guard !areLeasesRevoked, settings.reads.mode == .lease else { return [] }
     for case .send(.appendEntries(let heartbeat), _) in heartbeats {
       let timer = Timer("lease from \(heartbeat.number)")
       let duration = settings.election.minimumTimeout * (100 - settings.reads.clockDrift) / 100

@@ -82,7 +82,7 @@ public struct ReadingServer<Machine: ReadableMachine, Server: LeadershipTransfer
 
   /// Handles a client's request: a read here, and anything else in the service.
   public mutating func receive(_ request: Request, from client: ClientID) -> [Effect] {
-    let usesLog = request.consistency == nil && (leaderState == nil || settings.reads.way == .log)
+    let usesLog = request.consistency == nil && (leaderState == nil || settings.reads.mode == .log)
     guard !usesLog, case .command(let command, _) = request.call, service.machine.read(command) != nil else {
       return handle { service in ((), service.receive(request, from: client)) }.1
     }

@@ -27,7 +27,7 @@ public struct JournalClient: ServiceClient {
   /// Creates a client.
   public init(of nodes: ServerSet, _ settings: ServiceSettings = ServiceSettings()) {
     self.nodes = nodes
-    timeout = settings.longestRetry
+    timeout = settings.maxRetryTimeout
   }
 
   /// Starts or queues a command.
