@@ -2,15 +2,16 @@
 # Helpers for the stages. Each stage starts in a copy of the checkout, with CI_WORK as an empty folder of its own.
 set -euo pipefail
 
+# The latest release, whose programs must keep working.
+previous_release=e6c75ecf
 labs=(Labs/[0-9]*)
+# Lessons 6, 8 and 10 compile the shared modules with other flags. Taking them last avoids several rebuilds.
 # shellcheck disable=SC2034 # The stages use it.
-last_lesson=${#labs[@]}
-# The releases, in order. The fourth and the fifth are both course version 4, and the sixth is version 5.
-# shellcheck disable=SC2034
-releases=([1]=a69725d2 [2]=cd285d9e [3]=1179732d [4]=b0e6d3c9 [5]=b586658f [6]=aca2b70d)
-skipped_status=77
+lessons="$(seq ${#labs[@]} | grep -vxE '6|8|10' | xargs) 6 8 10"
 
-step() { printf '\n== %s\n' "$*"; }
+is_soak() { [ -n "${CI_SOAK-}" ]; }
+
+step() { printf '\n== %s (at %d s)\n' "$*" $SECONDS; }
 
 fail() {
   echo "FAILED: $*" >&2
@@ -18,15 +19,9 @@ fail() {
 }
 
 # Records a check that this machine cannot run, for the final summary.
-skip() { echo "$*" | tee -a "$CI_SKIPPED"; }
+skip() { echo "$*" | tee -a "${CI_SKIPPED-/dev/null}"; }
 
-# Ends a stage that can check nothing, after `skip` has recorded why.
-skip_stage() { exit $skipped_status; }
-
-# Makes later builds compile every module, as a user's first build does.
-without_shared_builds() { unset SWIFT_EXEC; }
-
-# Reports a program that could not be installed. That is a failure with CI=true, and a skipped check otherwise.
+# Reports something that could not be installed. That is a failure with CI=true, and a skipped check otherwise.
 missing() {
   [ "${CI-}" != true ] || fail "$1 is not installed, and could not be installed"
   skip "everything that needs $1"
@@ -43,14 +38,6 @@ need() {
   command -v "$1" >/dev/null && return
   install_package "$2"
   command -v "$1" >/dev/null || missing "$1"
-}
-
-# Installs Go with etcd's libraries, which Debian provides in a GOPATH.
-need_go() {
-  export GO111MODULE=off GOPATH=/usr/share/gocode
-  need go golang-go || return
-  [ -d "$GOPATH/src/go.etcd.io/etcd" ] || install_package golang-etcd-server-dev
-  [ -d "$GOPATH/src/go.etcd.io/etcd" ] || missing "etcd's Go libraries"
 }
 
 # Installs a browser, and enables the tests that use it.
@@ -81,9 +68,6 @@ swift_test() {
     { grep -vE 'optional exercise|RAFTLABS_(HOSTILE|PLAY_PAGE|SITE|FULL_SIZE|VARIANT)' || true; } >>"$CI_SKIPPED"
 }
 
-# test_targets TARGETS OPTION...: builds and runs only these comma-separated test targets.
-test_targets() { RAFTLABS_SUITES="" RAFTLABS_ALSO=$1 swift_test "${@:2}"; }
-
 # expect STATUS PATTERN COMMAND...: the command must exit with this status, and print a line that matches the pattern.
 # Its output is left in $CI_WORK/output.txt.
 expect() {
@@ -97,15 +81,28 @@ expect() {
 # shows PATTERN: the last command printed a line that matches the pattern.
 shows() { grep -E -m 1 -e "$1" "$CI_WORK/output.txt" || { cat "$CI_WORK/output.txt" && fail "expected \"$1\""; }; }
 
-# SwiftPM 6.3 occasionally crashes while Swift Build plans a build. This runs the calling stage and exits with its
-# result, unless that crash made it fail. In that case it returns, so that the stage runs once more.
-allow_one_swiftpm_crash() {
-  [ -z "${CI_IS_FIRST_ATTEMPT-}" ] || return 0
-  if CI_IS_FIRST_ATTEMPT=1 bash "$0" 2>&1 | tee "$CI_WORK/attempt.txt"; then exit 0; fi
-  grep -q 'Program crashed' "$CI_WORK/attempt.txt" && grep -q ' in swift-package' "$CI_WORK/attempt.txt" || exit 1
-  step "SwiftPM crashed, so this stage runs again"
-  git reset --hard --quiet && git clean -dx --force --quiet --exclude=.build
+# await PATTERN COMMAND...: repeats the command for up to ten minutes, until it prints a line that matches the pattern.
+await() {
+  local end=$((SECONDS + 600))
+  until { "${@:2}" 2>&1 || true; } | grep -E -e "$1"; do
+    [ $SECONDS -lt $end ] || fail "expected \"$1\" from: ${*:2}"$'\n'"$("${@:2}" 2>&1 | tail)"
+    sleep 0.2
+  done
 }
+
+# start ID COMMAND...: runs a server in the background, with its log in S<ID>.log. `stop ID...` kills servers.
+pids=()
+start() { "${@:2}" 2>"S$1.log" & pids[$1]=$!; }
+stop() {
+  local id
+  for id in "$@"; do kill -KILL "${pids[id]}" && { wait "${pids[id]}" 2>/dev/null || true; } && unset "pids[id]"; done
+}
+
+# solve LESSON: fills a lab with the reference solution.
+solve() { cp Sources/"$1"-*/*.swift Labs/"$1"-*/; }
+
+# Undoes a student's work.
+start_over() { git checkout --quiet . && git clean -dxff --quiet --exclude=/.build; }
 
 # Builds `lab`, and puts a copy of it on the PATH.
 install_lab() {
@@ -115,19 +112,12 @@ install_lab() {
   PATH=$CI_WORK/bin:$PATH
 }
 
-# need_release COMMIT: lets the copy read the checkout's history, and returns false if that lacks a release.
-need_release() {
-  [ -z "$CI_OBJECTS" ] || echo "$CI_OBJECTS" >.git/objects/info/alternates
-  git cat-file -e "$1^{tree}" 2>/dev/null && return
-  if [ -n "${GITHUB_ACTIONS-}" ] && [ -e "$CI_OBJECTS/../shallow" ]; then
-    fail "the history lacks release $1; check out with fetch-depth: 0"
-  fi
-  skip "release $1, which the git history lacks"
-  return 1
+# Writes the files of the latest release to $CI_WORK/previous.
+need_previous_release() {
+  local git=(git -c "safe.directory=$CI_CHECKOUT" -C "$CI_CHECKOUT")
+  "${git[@]}" cat-file -e $previous_release || missing "release $previous_release (from the Git history)" || return
+  mkdir "$CI_WORK/previous" && "${git[@]}" archive $previous_release | tar -x -C "$CI_WORK/previous"
 }
 
 # swift_block N FILE: prints the Nth block of Swift code in a Markdown file.
 swift_block() { awk -v wanted="$1" '/^```/ { inside = $0 == "```swift" && ++count == wanted; next } inside' "$2"; }
-
-# extract COMMIT[:PATH] FOLDER: writes the files of a release, or of one of its folders.
-extract() { mkdir -p "$2" && git archive "$1" | tar -x -C "$2"; }

@@ -1,4 +1,4 @@
-"""Uses `lab start`, `lab watch` and `lab test` like a student. Run it through `.ci/run editing`."""
+"""Uses `lab start`, `lab watch` and `lab test` like a student. Run it through `.ci/run student`."""
 
 import json
 import os

@@ -1,4 +1,4 @@
-"""Asks sourcekit-lsp for diagnostics and completions in lab 1. Run it through `.ci/run editing`."""
+"""Asks sourcekit-lsp for diagnostics and completions in lab 1. Run it through `.ci/run student`."""
 
 import itertools
 import json

@@ -1,8 +1,9 @@
-"""Runs each handout's closing exercise as its answer key describes it. Run it through `.ci/run exercises`."""
+"""Runs each handout's closing exercise as its answer key describes it. The arguments are the lessons."""
 
 import re
 import shutil
 import subprocess
+import sys
 from pathlib import Path
 
 CLAIM = re.compile(r"Known bug `(\w+)`.*?`swift run (lab [^`]+)`.*?\*([^*]+)\*")
@@ -38,5 +39,5 @@ def check(lab: Path) -> None:
     print(f"With {bug}, `{command}` reports {rule}.", flush=True)
 
 
-for folder in sorted(Path("Labs").glob("[0-9]*")):
-    check(folder)
+for lesson in sys.argv[1:]:
+    check(next(Path("Labs").glob(f"{lesson}-*")))

@@ -1,4 +1,4 @@
-"""Checks marks and feedback after the events of a term. Run it through `.ci/run grading-events`."""
+"""Checks marks and feedback after the events of a term. Run it through `.ci/run soak instructor`."""
 
 import shutil
 import signal

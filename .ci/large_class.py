@@ -1,4 +1,4 @@
-"""Grades 300 submissions while disturbing the grader. Run it through `.ci/run large-class`."""
+"""Grades 300 submissions while disturbing the grader. Run it through `.ci/run soak instructor`."""
 
 import contextlib
 import itertools

@@ -1,4 +1,4 @@
-"""Compares the marks in a student repository with the grader's. Run it through `.ci/run marks`."""
+"""Compares the marks in a student repository with the grader's. Run it through `.ci/run instructor`."""
 
 import json
 import re
@@ -107,8 +107,7 @@ def check_own_stack() -> None:
 
 
 def main(work: Path) -> None:
-    # The student's folder has the name of the course's, so that they share builds.
-    student, archives, grades = work / COURSE.name, work / "archives", work / "grades"
+    student, archives, grades = work / "student", work / "archives", work / "marks"
     archives.mkdir()
     add_hidden_test()
     lab(COURSE, "handout", student, "--labs", 1)

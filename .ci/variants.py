@@ -1,22 +1,16 @@
 """Checks that unsafe solutions are capped, that safe ones keep their marks, and that optional refinements are optional.
 
-Run it through `.ci/run variants`.
+The argument is the lab. Outside the soak, a sixth of its variants run.
 """
 
-import json
-import os
 import re
-import subprocess
 import sys
-from itertools import groupby
 from pathlib import Path
 from typing import NamedTuple
 
-from designs import install
+from open_form import FIXTURES, IS_SOAK, SAMPLE, STARTERS, install, run
 
-SOLUTION = Path("Tests/Grading/Fixtures/OpenSolution")
-JOURNAL_SOLUTION = Path("Tests/Grading/Fixtures/OtherDesigns/9-QuorumJournal")
-STARTERS = Path("Sources/CourseTools/EmptyServers")
+SOLUTION = FIXTURES / "OpenSolution"
 LABS_WITH_RAFT_CORE = [1, 2, 4, 5, 7]
 LABS_WITH_TEXTBOOK_LEADER = [2, 4, 5, 7]
 SAFETY_CAP = 60
@@ -41,14 +35,10 @@ def refinements(lab: int) -> dict[str, Refinement]:
     return by_first_test
 
 
-def check_coverage(rows: list[list[str]]) -> list[str]:
-    """Returns the mismatches between the starters' optional refinements and the `omits` lines."""
-    labs = [int(folder.name.partition("-")[0]) for folder in STARTERS.glob("*-*")]
-    listed = {(lab, test) for lab in labs for test in refinements(lab)}
-    omitted = {(int(lab), remark) for lab, kind, _, remark in rows if kind == "omits"}
-    missing = [f"Lab {lab}: variants.txt needs an `omits` line for {test}." for lab, test in sorted(listed - omitted)]
-    unknown = [f"Lab {lab}: no optional refinement names {test} first." for lab, test in sorted(omitted - listed)]
-    return missing + unknown
+def check_coverage(lab: int, rows: list[list[str]]) -> list[str]:
+    """Returns the mismatches between the starter's optional refinements and the `omits` lines."""
+    different = set(refinements(lab)) ^ {remark for _, kind, _, remark in rows if kind == "omits"}
+    return [f"Lab {lab}: {test} needs both an optional refinement and an `omits` line." for test in sorted(different)]
 
 
 def check_omission(item: Refinement, mark: int, failures: dict[str, str]) -> list[str]:
@@ -68,26 +58,15 @@ def check_omission(item: Refinement, mark: int, failures: dict[str, str]) -> lis
 def sources(lab: int) -> list[Path]:
     """Returns the files of the lab's solution."""
     if lab == 9:
-        return list(JOURNAL_SOLUTION.glob("*.swift"))
+        return list(FIXTURES.glob("OtherDesigns/9-QuorumJournal/*.swift"))
     folders = [".", str(lab)] + (["Raft"] if lab in LABS_WITH_RAFT_CORE else [])
     return [file for folder in folders for file in (SOLUTION / folder).glob("*.swift")]
-
-
-def run(lab: int, switches: str, options: list[str]) -> tuple[int, dict[str, str]]:
-    """Returns the mark, and the category of each failed test."""
-    command = ["lab", "test", str(lab), "--format", "json", *options]
-    environment = {**os.environ, "OWN_VARIANT": switches, "RAFTLABS_TIME_LIMIT": "120"}
-    done = subprocess.run(command, env=environment, capture_output=True, text=True)
-    result = json.loads(done.stdout or "{}")
-    if not result.get("tests"):
-        sys.exit(f"Lab {lab}'s tests did not run:\n{done.stdout}{done.stderr}")
-    return result["mark"], {test["test"]: test["category"] for test in result["tests"] if not test["passed"]}
 
 
 def check(lab: int, kind: str, switches: str, remark: str) -> list[str]:
     """Runs a line of variants.txt, and returns what is wrong with its result."""
     # With `--seeds 1`, only the runs that every seed base includes remain.
-    mark, failures = run(lab, switches, ["--seeds", "1"] if kind == "unsafe" else [])
+    mark, failures = run(lab, *(["--seeds", "1"] if kind == "unsafe" else []), OWN_VARIANT=switches)
     unsafe = [test for test, category in failures.items() if category == "safety"]
     result = f"Lab {lab}, {switches}: {mark}, with {f'a violation in {unsafe[0]}' if unsafe else 'no safety violation'}"
     print(result, flush=True)
@@ -112,19 +91,16 @@ def cases(lab: int, kind: str, switches: str, remark: str) -> list[tuple[str, st
     return [pipelining, ("safe", textbook, str(SAFETY_CAP + 1)) if is_safe else (kind, textbook, remark)]
 
 
-def main() -> int:
+def main(lab: int) -> list[str]:
     lines = (SOLUTION / "variants.txt").read_text().splitlines()
-    rows = [line.split(maxsplit=3) for line in lines if line and not line.startswith("#")]
-    if problems := check_coverage(rows):
-        sys.exit("\n".join(problems))
-    for lab, variants in groupby(rows, key=lambda row: int(row[0])):
-        install(lab, sources(lab))
-        for _, kind, switches, remark in variants:
-            for case in cases(lab, kind, switches, remark):
-                problems += check(lab, *case)
-    print("\n".join(problems) or f"All {len(rows)} variants were judged correctly.")
-    return 1 if problems else 0
+    rows = [line.split(maxsplit=3) for line in lines if line.startswith(f"{lab} ")]
+    if problems := check_coverage(lab, rows):
+        return problems
+    install(lab, sources(lab))
+    every_case = [case for _, kind, switches, remark in rows for case in cases(lab, kind, switches, remark)]
+    selected = every_case if IS_SOAK else every_case[SAMPLE % min(6, len(every_case))::6]
+    return [problem for case in selected for problem in check(lab, *case)]
 
 
 if __name__ == "__main__":
-    sys.exit(main())
+    sys.exit("\n".join(main(int(sys.argv[1]))) or None)

@@ -7,15 +7,22 @@ not_exempt() { grep -vxF -f .ci/lint-exempt.txt || true; }
 
 # Puts ESLint and TypeScript on the PATH, from conda-forge or npm.
 need_javascript_tools() {
-  local tools=$CI_CACHE/javascript-tools
+  local tools=$CI_WORK/javascript-tools
   # The launchers from conda-forge find their files through CONDA_PREFIX.
   export PATH=$tools/bin:$tools/node_modules/.bin:$PATH CONDA_PREFIX=$tools
-  [ -x "$tools/bin/eslint" ] || [ -x "$tools/node_modules/.bin/eslint" ] && return
   if command -v micromamba >/dev/null; then
     micromamba create --yes --quiet --prefix "$tools" --channel conda-forge eslint=10 typescript=5
   else
     npm install --silent --prefix "$tools" eslint@10 typescript@5
   fi || missing "ESLint 10 or TypeScript 5"
+}
+
+# Installs Go with etcd's libraries, which Debian provides in a GOPATH.
+need_go() {
+  export GO111MODULE=off GOPATH=/usr/share/gocode
+  need go golang-go || return
+  [ -d "$GOPATH/src/go.etcd.io/etcd" ] || install_package golang-etcd-server-dev
+  [ -d "$GOPATH/src/go.etcd.io/etcd" ] || missing "etcd's Go libraries"
 }
 
 step "swift format"

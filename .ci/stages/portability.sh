@@ -1,9 +1,8 @@
 #!/usr/bin/env bash
 # Runs the built tests and lab 1 as an ordinary user who has only Swift and sees more cores than are available.
 source .ci/common.sh
-source .ci/share-builds.sh
 
-command -v dpkg >/dev/null || { skip "a minimal PATH, which is derived from Debian's packages" && skip_stage; }
+command -v dpkg >/dev/null || { skip "a minimal PATH, which is derived from Debian's packages" && exit; }
 swift build --build-tests
 tests=$(swift build --show-bin-path)/RaftLabsPackageTests.xctest
 install_lab
@@ -13,7 +12,7 @@ ln -s "$(command -v git)" "$CI_WORK/git"
 dpkg --listfiles bash binutils coreutils dash findutils grep sed | grep -E '^(/usr)?/bin/.' | xargs ln -sf -t "$bin"
 
 # As with swiftly, each of the toolchain's programs is a link to one proxy.
-tools=$(toolchain_root)/bin
+tools=$(swiftc -print-target-info | sed -n 's|.*"runtimeResourcePath": "\(.*\)/lib/swift".*|\1/bin|p')
 cat >"$bin/proxy" <<SCRIPT
 #!/bin/sh
 PATH="$tools:\$PATH" exec "$tools/\${0##*/}" "\$@"
@@ -26,7 +25,7 @@ if [ "$(id -u)" = 0 ]; then
   chmod o+x "$CI_WORK/.."
   chown 65534:65534 "$home"
   user=(setpriv --reuid 65534 --regid 65534 --clear-groups "${user[@]}")
-  "${user[@]}" ls "$tests" "$tools/swift" || { skip "an ordinary user, who cannot read these files" && skip_stage; }
+  "${user[@]}" ls "$tests" "$tools/swift" || { skip "an ordinary user, who cannot read these files" && exit; }
 else
   skip "a course that belongs to another user"
 fi
@@ -41,7 +40,7 @@ shows 'skipped: "git is not installed"'
 if grep -E '(Suite|Test) .* skipped\.$' "$CI_WORK/output.txt"; then fail "these give no reason"; fi
 
 step "lab init reads another user's repository, and a read-only folder"
-extract HEAD "$CI_WORK/shared"
+git archive --prefix=shared/ HEAD | tar -x -C "$CI_WORK"
 find "$CI_WORK/shared" -type f -exec chmod a-w {} +
 cd "$home"
 "${user[@]}" "PATH=$bin:$CI_WORK/git" lab init cloned --from "$course"

@@ -3,7 +3,7 @@ on:
   push:
     branches: [main]
   pull_request:
-  # Scheduled and manual runs execute every stage. Other runs execute the gate and every affected stage.
+  # Every run does the release check, with one job for each stage. Scheduled and manual runs add the soak.
   schedule:
     - cron: "17 3 * * 0"
   workflow_dispatch:
@@ -11,49 +11,43 @@ on:
 permissions:
   contents: read
 
-env:
-  RAFTLABS_CI_BASE: ${{ github.event.pull_request.base.sha || github.event.before }}
-
 jobs:
-  plan:
-    runs-on: ubuntu-latest
-    container: swift:6.3.1-bookworm
-    timeout-minutes: 15
-    outputs:
-      stages: ${{ steps.list.outputs.stages }}
-    steps:
-      - uses: actions/checkout@v6
-        with:
-          fetch-depth: 0
-      - id: list
-        env:
-          SCOPE: ${{ (github.event_name == 'schedule' || github.event_name == 'workflow_dispatch') && 'all' || 'affected' }}
-        run: |
-          stages=$(.ci/run list "$SCOPE")
-          echo "stages=$stages" >>"$GITHUB_OUTPUT"
-
   linux:
-    needs: plan
     name: ${{ matrix.stage }}
     runs-on: ubuntu-latest
     # Use the Debian image, because Ubuntu provides Chromium only as a snap.
     container: swift:6.3.1-bookworm
-    # .ci/run gives each stage a shorter deadline.
-    timeout-minutes: 250
+    timeout-minutes: 120
     strategy:
       fail-fast: false
       matrix:
-        stage: ${{ fromJSON(needs.plan.outputs.stages) }}
+        stage: [lint, tests, student, reports, fairness, bugs, instructor, builder, cluster, website]
     steps:
       - uses: actions/checkout@v6
         with:
-          # Fetch the full history, to find the change and to test against earlier releases.
+          # Fetch the full history, which has the latest release.
           fetch-depth: 0
       - if: matrix.stage == 'lint'
         uses: actions/setup-node@v6
         with:
           node-version: 22
       - run: .ci/run ${{ matrix.stage }}
+
+  soak:
+    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+    name: soak ${{ matrix.stage }}
+    runs-on: ubuntu-latest
+    container: swift:6.3.1-bookworm
+    timeout-minutes: 360
+    strategy:
+      fail-fast: false
+      matrix:
+        stage: [tests, student, fairness, bugs, instructor, cluster, journey, portability, toolchain]
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          fetch-depth: 0
+      - run: .ci/run soak ${{ matrix.stage }}
 
   # The README's link installs the newest release, so the README's commands also run on that.
   newest-swift:
@@ -91,4 +85,4 @@ jobs:
           sed -i '' 's|^    !groups.isEmpty|precondition(groups.count != 2); return &|' Labs/1-LeaderElection/Quorum.swift
           (swift run lab test 1 || true) | grep "Location:"
       # .ci/run needs GNU tools, so the stage runs in the checkout itself.
-      - run: CI_WORK=$RUNNER_TEMP CI_SKIPPED=/dev/null bash .ci/stages/toolchain.sh
+      - run: CI_WORK=$RUNNER_TEMP bash .ci/stages/toolchain.sh

@@ -5,22 +5,22 @@ source .ci/common.sh
 install_lab
 lab_folder=Labs/2-LogReplication
 
-# solve FILE SCRIPT: fills lab 2 with the solution, and edits one of its files with a sed script.
-solve() {
-  cp Sources/2-LogReplication/*.swift "$lab_folder"
+# plant FILE SCRIPT: fills lab 2 with the solution, and edits one of its files with a sed script.
+plant() {
+  solve 2
   sed -e "$2" "Sources/2-LogReplication/$1" >"$lab_folder/$1"
   if cmp -s "Sources/2-LogReplication/$1" "$lab_folder/$1"; then fail "$2 does not change $1"; fi
 }
 
 step "The search rediscovers Figure 8, and lab test names the hole"
-solve Replication.swift '/guard log.term(at: index) == term/d'
+plant Replication.swift '/guard log.term(at: index) == term/d'
 expect 1 'became the leader of term 4, but its log lacks the committed' lab search 2
 shows '^> .* applies '
 expect 1 'its log lacks the committed' lab search 2 --only figure8 --play <<<""
 expect 1 'Replication.swift:[0-9]+: commitIndex \(hole 2.11\)' lab test 2
 
 step "With three bugs, each report is about the failure that it shows"
-solve Replication.swift 's/progress.matchIndex >= index/progress.matchIndex.next >= index/'
+plant Replication.swift 's/progress.matchIndex >= index/progress.matchIndex.next >= index/'
 sed 's/entries += missing/entries += missing[(missing.endIndex + 1)...]/' Sources/2-LogReplication/Log.swift \
   >$lab_folder/Log.swift
 sed 's/count < settings.window/count <= settings.window/' Sources/2-LogReplication/Progress.swift \
@@ -40,28 +40,28 @@ expect 1 'lab hint 2.11$' lab test 2
 
 step "A mistake is reported although a later hole of its component is open"
 open_hole='s/^import Vocabulary/import Holes; &/; /\/\/ hole 2.10/,/end of hole/c\    hole("2.10")'
-solve Progress.swift "$open_hole"
+plant Progress.swift "$open_hole"
 expect 1 '^Hole 2.9 is done' lab test 2
-solve Progress.swift "/^    unacknowledged = \[\]/d; $open_hole"
+plant Progress.swift "/^    unacknowledged = \[\]/d; $open_hole"
 expect 1 'Every short sequence of calls to Progress' lab test 2 --only Followers
 
 step "A replay's page unfolds a function whose hole is still open"
-cp Sources/2-LogReplication/*.swift $lab_folder
+solve 2
 git checkout --quiet $lab_folder/Replication.swift
 expect 1 'View the run in a browser' lab replay 2 LongRuns/churn
 grep -qF '"name":"Replication.receive","origin":"lesson"' .build/lab/run.html || fail "the page folds the open hole"
 
 step "A leftover call, a warning and a missing brace are reported with their lines"
-solve Progress.swift 's/^import Vocabulary/import Holes; &/; s|// hole 2.10|hole("2.10")|'
+plant Progress.swift 's/^import Vocabulary/import Holes; &/; s|// hole 2.10|hole("2.10")|'
 expect 1 '^Delete the call to .hole. at .*Progress.swift:[0-9]+' lab test 2 --only Followers
-solve Progress.swift 's/nextIndex = request.lastIndex.next/request.lastIndex.next/'
+plant Progress.swift 's/nextIndex = request.lastIndex.next/request.lastIndex.next/'
 for _ in rebuilt unchanged; do expect 1 'Progress.swift:[0-9]+: warning: ' lab test 2 --only Followers; done
-solve Progress.swift 's/{ mode = .streaming }/{ mode = .streaming/'
+plant Progress.swift 's/{ mode = .streaming }/{ mode = .streaming/'
 expect 1 "error: missing '}'" lab test 2
 shows '^[0-9]+ \| +if nextIndex == matchIndex.next'
 
 step "A randomized failure is shrunk, fits one screen, and shows output at its event"
-solve Replication.swift 's/return configuration.hasQuorum(replicas)/print("replicas", replicas); return replicas.count >= 2/'
+plant Replication.swift 's/return configuration.hasQuorum(replicas)/print("replicas", replicas); return replicas.count >= 2/'
 expect 1 'was shrunk from' lab test 2 --only LongRuns/churn
 shows '^ +print: replicas'
 [ "$(grep -c -v -E '^  [0-9]+ s  ' "$CI_WORK/output.txt")" -le 40 ] || fail "the report has more than 40 lines"
@@ -76,12 +76,10 @@ expect 1 '^The run with .* failed' "${replay[@]}" --original
 if grep 'was shrunk' "$CI_WORK/output.txt"; then fail "--original shrank the run"; fi
 
 step "An endless loop is reported at the function that loops, not at one that it calls"
-solve Replication.swift 's/^    return highest$/    while isCommitted(highest) {}; return highest/'
+plant Replication.swift 's/^    return highest$/    while isCommitted(highest) {}; return highest/'
 expect 1 'The endless loop is in commitIndex' lab test 2 --only Commitment/majority
 
-for presets in Tests/Search/*[0-9].swift; do
-  lesson=${presets//[^0-9]/}
-  step "Lesson $lesson: the search covers its bounds without accusing the reference solution"
-  expect 0 '^No violation' lab search "$lesson" --reference
-  if grep 'Cut off' "$CI_WORK/output.txt"; then fail "a preset does not fit its limit"; fi
-done
+step "Each handout's closing exercise produces the violation that its answer key describes"
+start_over
+# shellcheck disable=SC2086 # Each lesson is an argument.
+python3 .ci/exercises.py $lessons

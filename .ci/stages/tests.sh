@@ -1,12 +1,23 @@
 #!/usr/bin/env bash
-# Runs the simulator's tests, the lab suites on other seeds, and the fuzzer, all in a release build.
+# Runs the README's test command at full size, with a browser.
 source .ci/common.sh
 
-RAFTLABS_SUITES=$(seq -s , "$last_lesson")
-export RAFTLABS_SUITES RAFTLABS_ALSO=SimulationTests,LinearizabilityTests,fuzz
+need_browser || true
+need zip zip || true
+need unzip unzip || true
+RAFTLABS_FULL_SIZE=1 swift_test
+
+step "The Pages workflow deploys only if the repository asks for it"
+python3 -m unittest discover --start-directory .ci/tests
+
+is_soak || exit 0
+step "The benchmarks run"
+swift run lab bench --runs 1
+
+export RAFTLABS_SUITES=${lessons// /,} RAFTLABS_ALSO=SimulationTests,LinearizabilityTests,fuzz
 options=(-c release -Xswiftc -enable-testing -debug-info-format none --scratch-path .build/release-tests)
 
-step "A seed gives the same run as in a debug build"
+step "A seed gives the same run in a release build"
 swift_test "${options[@]}" --filter 'SimulationTests|LinearizabilityTests'
 
 step "The solutions pass on other seeds"

@@ -1,0 +1,33 @@
+#!/usr/bin/env bash
+# Checks that the tests catch the known bugs: every safety bug, and a sixth of the others.
+source .ci/common.sh
+
+# sample FOLDER: prints the IDs of the bugs to check.
+sample() {
+  awk -v offset=$((CI_SAMPLE % 6)) '/^==== / { id = $2; sub(":", "", id); if (count++ % 6 == offset) print id }
+    /^category: safety/ { print id }' "$1"/*.bugs | sort -u
+}
+
+install_lab
+step "Every bug applies and compiles"
+lab bugs --check
+
+for lesson in $lessons; do
+  step "Lesson $lesson"
+  if ! is_soak; then
+    sample Tests/Zoo/"$lesson"-* | xargs lab bugs "$lesson"
+    continue
+  fi
+  lab bugs "$lesson"
+  # That stops at the first test that catches a bug, but another may report a harmless bug as unsafe.
+  lab bugs "$lesson" --all
+done
+
+is_soak || exit 0
+step "The real cluster"
+lab bugs cluster
+
+mutated=(Tests/Zoo/*/survivors.txt)
+lesson=$((CI_SAMPLE % ${#mutated[@]} + 1))
+step "Lesson $lesson: the tests catch every mutation that survivors.txt does not explain"
+lab mutate $lesson
