@@ -5,7 +5,7 @@ import subprocess
 import sys
 from pathlib import Path
 
-from open_form import FIXTURES, IS_SOAK, STARTERS, install, run, test
+from open_form import FIXTURES, IS_SOAK, STARTERS, install, run, sample, test
 
 VARIANTS = FIXTURES / "DesignVariants"
 CHOICES = re.findall(r"^  case (\w+)$", (VARIANTS / "Choice.swift").read_text(), re.MULTILINE)
@@ -56,19 +56,18 @@ def check_variants(lab: int, seed_bases: int) -> list[str]:
     problems = check_safe(lab, "", 100)
     for design in ["textbook", "stopAndWait", "etcdLike"]:
         problems += check_safe(lab, design, MIN_DESIGN_SCORE, seed_bases)
-    for choice in CHOICES:
-        if not choice.startswith("unsafe"):
-            problems += check_safe(lab, choice, 100 - MAX_CHOICE_COST) if IS_SOAK else []
-        elif lab == 2:
-            # Ignoring the conventions must not hide a real bug.
-            for design in [choice, f"textbook,{choice}", f"etcdLike,{choice}"]:
-                if "safety" not in run(lab, "--seed-base", "1", DESIGN=design)[1].values():
-                    problems.append(f"Lab {lab}, {design}: no test reports a safety failure")
+    unsafe = [choice for choice in CHOICES if choice.startswith("unsafe")]
+    for choice in [choice for choice in CHOICES if IS_SOAK and choice not in unsafe]:
+        problems += check_safe(lab, choice, 100 - MAX_CHOICE_COST)
+    # Ignoring the conventions must not hide a real bug.
+    for design in sample([preset + choice for choice in unsafe for preset in ["", "textbook,", "etcdLike,"]]):
+        if lab == 2 and "safety" not in run(lab, "--seed-base", "1", DESIGN=design)[1].values():
+            problems.append(f"Lab {lab}, {design}: no test reports a safety failure")
     return problems
 
 
 def main(lab: int) -> list[str]:
-    seed_bases = 10 if IS_SOAK else 2
+    seed_bases = 10 if IS_SOAK else 1
     problems = check_empty(lab)
     if other_design := list(FIXTURES.glob(f"OtherDesigns/{lab}-*/*.swift")):
         install(lab, other_design)

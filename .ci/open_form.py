@@ -7,12 +7,17 @@ import subprocess
 import sys
 from collections.abc import Iterable
 from pathlib import Path
-from typing import Any
+from typing import Any, TypeVar
 
 FIXTURES = Path("Tests/Grading/Fixtures")
 STARTERS = Path("Sources/CourseTools/EmptyServers")
 IS_SOAK = bool(os.environ["CI_SOAK"])
-SAMPLE = int(os.environ["CI_SAMPLE"])
+Item = TypeVar("Item")
+
+
+def sample(items: list[Item]) -> list[Item]:
+    """Returns a twelfth of the items, but at least one. The soak gets all of them."""
+    return items if IS_SOAK else items[int(os.environ["CI_SAMPLE"]) % min(12, len(items))::12]
 
 
 def install(lab: int, sources: Iterable[Path]) -> Path:

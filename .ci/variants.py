@@ -1,6 +1,6 @@
 """Checks that unsafe solutions are capped, that safe ones keep their marks, and that optional refinements are optional.
 
-The argument is the lab. Outside the soak, a sixth of its variants run.
+The argument is the lab. Outside the soak, a sample of its variants runs.
 """
 
 import re
@@ -8,7 +8,7 @@ import sys
 from pathlib import Path
 from typing import NamedTuple
 
-from open_form import FIXTURES, IS_SOAK, SAMPLE, STARTERS, install, run
+from open_form import FIXTURES, STARTERS, install, run, sample
 
 SOLUTION = FIXTURES / "OpenSolution"
 LABS_WITH_RAFT_CORE = [1, 2, 4, 5, 7]
@@ -98,8 +98,7 @@ def main(lab: int) -> list[str]:
         return problems
     install(lab, sources(lab))
     every_case = [case for _, kind, switches, remark in rows for case in cases(lab, kind, switches, remark)]
-    selected = every_case if IS_SOAK else every_case[SAMPLE % min(6, len(every_case))::6]
-    return [problem for case in selected for problem in check(lab, *case)]
+    return [problem for case in sample(every_case) for problem in check(lab, *case)]
 
 
 if __name__ == "__main__":
