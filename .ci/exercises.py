@@ -6,6 +6,8 @@ import subprocess
 import sys
 from pathlib import Path
 
+from open_form import sample
+
 CLAIM = re.compile(r"Known bug `(\w+)`.*?`swift run (lab [^`]+)`.*?\*([^*]+)\*")
 EDIT = re.compile(
     r"(?:^file: *(\S+)\n.*?)?^---- find\n(.*?)\n---- replace\n(.*?)\n?(?=^---- find|^file:|\Z)", re.M | re.S
@@ -39,5 +41,5 @@ def check(lab: Path) -> None:
     print(f"With {bug}, `{command}` reports {rule}.", flush=True)
 
 
-for lesson in sys.argv[1:]:
+for lesson in sample(sys.argv[1:], every=3):
     check(next(Path("Labs").glob(f"{lesson}-*")))

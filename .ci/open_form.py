@@ -15,9 +15,9 @@ IS_SOAK = bool(os.environ["CI_SOAK"])
 Item = TypeVar("Item")
 
 
-def sample(items: list[Item]) -> list[Item]:
-    """Returns a twelfth of the items, but at least one. The soak gets all of them."""
-    return items if IS_SOAK else items[int(os.environ["CI_SAMPLE"]) % min(12, len(items))::12]
+def sample(items: list[Item], every: int = 12) -> list[Item]:
+    """Returns one in `every` of the items, but at least one. The soak gets all of them."""
+    return items if IS_SOAK else items[int(os.environ["CI_SAMPLE"]) % min(every, len(items))::every]
 
 
 def install(lab: int, sources: Iterable[Path]) -> Path:

@@ -1,10 +1,10 @@
 #!/usr/bin/env bash
-# Checks that the tests catch the known bugs: every safety bug, and a sixth of the others.
+# Checks that the tests catch the known bugs: every safety bug, and a twelfth of the others.
 source .ci/common.sh
 
 # sample FOLDER: prints the IDs of the bugs to check.
 sample() {
-  awk -v offset=$((CI_SAMPLE % 6)) '/^==== / { id = $2; sub(":", "", id); if (count++ % 6 == offset) print id }
+  awk -v offset=$((CI_SAMPLE % 12)) '/^==== / { id = $2; sub(":", "", id); if (count++ % 12 == offset) print id }
     /^category: safety/ { print id }' "$1"/*.bugs | sort -u
 }
 

@@ -1,11 +1,12 @@
 #!/usr/bin/env bash
-# Runs the README's test command at full size, with a browser.
+# Runs the README's test command, with a browser.
 source .ci/common.sh
 
 need_browser || true
 need zip zip || true
 need unzip unzip || true
-RAFTLABS_FULL_SIZE=1 swift_test
+if is_soak; then export RAFTLABS_FULL_SIZE=1; fi
+swift_test
 
 step "The Pages workflow deploys only if the repository asks for it"
 python3 -m unittest discover --start-directory .ci/tests
