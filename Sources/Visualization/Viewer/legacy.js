@@ -1,4 +1,4 @@
-// The adapter for recordings that have only English descriptions, as those of release b0e6d3c9 and earlier do. It
+// The adapter for recordings that have only English descriptions, as those of version 4.0 and earlier do. It
 // derives the kinds and fields that the rest of the viewer reads. No other file may parse a description.
 
 /** @import { Fields, Line } from "./types.js" */
