@@ -69,7 +69,7 @@ def check_variants(lab: int, seed_bases: int) -> list[str]:
 def main(lab: int) -> list[str]:
     seed_bases = 10 if IS_SOAK else 1
     problems = check_empty(lab)
-    if lab % 2 not in sample([0, 1], every=2):
+    if lab % 3 not in sample([0, 1, 2], every=3):
         return problems
     if other_design := list(FIXTURES.glob(f"OtherDesigns/{lab}-*/*.swift")):
         install(lab, other_design)

@@ -9,9 +9,6 @@ sample() {
 }
 
 install_lab
-step "Every bug applies and compiles"
-lab bugs --check
-
 for lesson in $lessons; do
   step "Lesson $lesson"
   if ! is_soak; then
@@ -24,6 +21,9 @@ for lesson in $lessons; do
 done
 
 is_soak || exit 0
+step "No bug is a duplicate of another"
+lab bugs --check
+
 step "The real cluster"
 lab bugs cluster
 

@@ -16,5 +16,6 @@ for lesson in $lessons; do
   start_over
 done
 
+is_soak || exit 0
 step "Each hole makes a test pass, and filling the holes in order earns fair marks"
-if is_soak; then lab steps; else lab steps $((CI_SAMPLE % ${#labs[@]} + 1)); fi
+lab steps

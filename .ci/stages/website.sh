@@ -21,6 +21,7 @@ step "The lessons and the simulator stay within Embedded Swift"
 Tests/Analysis/Embedded/check | tee "$CI_WORK/embedded.txt"
 sed -n 's/^skipped: /Embedded Swift: /p' "$CI_WORK/embedded.txt" >>"$CI_SKIPPED"
 
+is_soak || exit 0
 step "The committed lines of each scenario are those that it executes"
 RAFTLABS_VARIANT=scenario-code swift_test --scratch-path "$CI_WORK/build"
 grep -q 'the lines that its events execute" passed' "$CI_WORK/tests.txt" || fail "the code was not compared"

@@ -42,7 +42,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        stage: [tests, student, reports, fairness, bugs, instructor, cluster, journey, portability, toolchain]
+        stage: [tests, student, reports, fairness, bugs, instructor, cluster, website, journey, portability, toolchain]
     steps:
       - uses: actions/checkout@v6
         with:
