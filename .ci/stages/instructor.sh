@@ -16,17 +16,9 @@ step "An archive of version 1 gets no mark, and the report names the version tha
 expect 0 'Grade it with version 6' lab grade Tests/Grading/GraderTests/Fixtures/archive-1.zip --labs 1 \
   --output "$CI_WORK/grades-1"
 
-step "Without a rubric, solutions earn the documented points, on the course's lessons and on one another"
+step "A lab that calls a helper in the student's lab 1 is graded on that lab, unless it does not compile there either"
 echo '{ "rubric": null }' >"$CI_WORK/no-rubric.json"
 grade() { lab grade "$@" --seeds 5 --settings "$CI_WORK/no-rubric.json"; }
-mkdir -p "$CI_WORK/submissions/whole/Labs"
-cp -R Sources/[12]-* "$CI_WORK/submissions/whole/Labs"
-grade "$CI_WORK/submissions" --labs 1-2 --cumulative --output "$CI_WORK/grades"
-maxima=$(sed -n 's/^whole,\([0-9]*\),[0-9]*,\([0-9]*\),.*/\1 | \2/p' "$CI_WORK/grades/grades.csv")
-grep -qF "| Maximum | $maxima |" Notes/reference/gradebook.md || fail "gradebook.md states other maximum points"
-grep -q '^whole,\([0-9]*\),\1,\([0-9]*\),\2,\2,\2,\([0-9]*\),\3,100.00,graded' "$CI_WORK/grades/grades.csv"
-
-step "A lab that calls a helper in the student's lab 1 is graded on that lab, unless it does not compile there either"
 for name in helper broken; do
   mkdir -p "$CI_WORK/helpers/$name/Labs"
   cp -R Sources/[12]-* "$CI_WORK/helpers/$name/Labs"
@@ -52,6 +44,14 @@ python3 .ci/marks.py "$CI_WORK"
 
 is_soak || exit 0
 start_over
+step "Without a rubric, solutions earn the documented points, on the course's lessons and on one another"
+mkdir -p "$CI_WORK/submissions/whole/Labs"
+cp -R Sources/[12]-* "$CI_WORK/submissions/whole/Labs"
+grade "$CI_WORK/submissions" --labs 1-2 --cumulative --output "$CI_WORK/grades"
+maxima=$(sed -n 's/^whole,\([0-9]*\),[0-9]*,\([0-9]*\),.*/\1 | \2/p' "$CI_WORK/grades/grades.csv")
+grep -qF "| Maximum | $maxima |" Notes/reference/gradebook.md || fail "gradebook.md states other maximum points"
+grep -q '^whole,\([0-9]*\),\1,\([0-9]*\),\2,\2,\2,\([0-9]*\),\3,100.00,graded' "$CI_WORK/grades/grades.csv"
+
 cp -R Sources/[1-9]* "$CI_WORK/submissions/whole/Labs"
 for lesson in $(seq 9 ${#labs[@]}); do
   step "Without a rubric, lab $lesson has the documented maximum"
