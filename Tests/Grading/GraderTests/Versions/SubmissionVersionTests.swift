@@ -101,6 +101,18 @@ struct SubmissionVersionTests {
     #expect(try grade.json().contains(#""points" : null"#))
   }
 
+  @Test("lab files alone get no mark if they are version 1's", arguments: [1, 6])
+  func withholdsBareFiles(version: Int) throws {
+    try withCheckout(of: []) { folder in
+      for (name, text) in try archive(version).files(of: Lesson.all[0]) {
+        try folder.write(text, to: "ann/\(name)")
+      }
+      let submission = try Submission(at: folder.url("ann"), of: .repository)
+      try #require(submission.origin == nil && !submission.files(of: Lesson.all[0]).isEmpty)
+      #expect(try grade(submission).isWithheld == (version == 1))
+    }
+  }
+
   @Test("an older archive that compiles is graded, and a compile error in version 6's is not blamed on its version")
   func gradesCompatible() throws {
     #expect(try grade(archive(2), as: .graded).labs.map(\.state) == [.graded])
