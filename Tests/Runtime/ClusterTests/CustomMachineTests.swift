@@ -91,7 +91,12 @@ final class CustomMachineTests {
   @Test("a folder that version 6 wrote opens with all its commands")
   func version6Folder() throws {
     let fixture = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "Fixtures/version-6-byte-level")
-    try FileManager.default.copyItem(atPath: fixture.path, toPath: configuration.folder)
+    let folder = URL(filePath: configuration.folder)
+    // `copyItem` would copy the folder's owner too, which fails in another user's checkout.
+    try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
+    for name in try FileManager.default.contentsOfDirectory(atPath: fixture.path) {
+      try Data(contentsOf: fixture.appending(path: name)).write(to: folder.appending(path: name))
+    }
     let node = try Node<Server<Echo>>(configuration) { _ in }
     #expect(try execute([31], on: node) == .success([31]))
     #expect(node.server().server.service.machine.serialized == Array(1...31))

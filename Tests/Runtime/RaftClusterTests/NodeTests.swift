@@ -23,7 +23,12 @@ struct NodeTests {
   func version6Folder() async throws {
     try await TestService.withServers(1) { service in
       let fixture = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "Fixtures/version-6")
-      try FileManager.default.copyItem(atPath: fixture.path, toPath: service.configuration(1).folder)
+      let folder = try URL(filePath: service.configuration(1).folder)
+      // `copyItem` would copy the folder's owner too, which fails in another user's checkout.
+      try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
+      for name in try FileManager.default.contentsOfDirectory(atPath: fixture.path) {
+        try Data(contentsOf: fixture.appending(path: name)).write(to: folder.appending(path: name))
+      }
       let node = try await service.start(1)
       #expect(try await node.submit(.append("text 21"), timeout: timeout) == "21")
       #expect(try await node.query(.all, timeout: timeout) == (1...21).map { "text \($0)" })
