@@ -101,15 +101,17 @@ struct SubmissionVersionTests {
     #expect(try grade.json().contains(#""points" : null"#))
   }
 
-  @Test("lab files alone get no mark if they are version 1's", arguments: [1, 6])
-  func withholdsBareFiles(version: Int) throws {
+  @Test(
+    "lab files alone get no mark if the compiler rejects a removed name, whatever names the student chose",
+    arguments: [
+      ("value of type 'DiskImage' has no member 'kept'", true), ("extra argument 'kept' in call", true),
+      ("cannot find type 'Reader' in scope", true), ("cannot find 'kept' in scope", false), ("expected '}'", false),
+    ])
+  func withholdsBareFiles(error: String, isWithheld: Bool) throws {
     try withCheckout(of: []) { folder in
-      for (name, text) in try archive(version).files(of: Lesson.all[0]) {
-        try folder.write(text, to: "ann/\(name)")
-      }
+      try folder.write("func campaign() {}", to: "ann/\(Self.electionPath)")
       let submission = try Submission(at: folder.url("ann"), of: .repository)
-      try #require(submission.origin == nil && !submission.files(of: Lesson.all[0]).isEmpty)
-      #expect(try grade(submission).isWithheld == (version == 1))
+      #expect(try grade(submission, as: .notCompiled(error)).isWithheld == isWithheld)
     }
   }
 
