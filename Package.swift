@@ -234,7 +234,7 @@ let toolTests = ["CourseTestSupport", "TestTraits", "Course", "Console"]
     isMine || (handout != nil && !exists("Sources/\(folder)"))
       ? library(
         name, imports, path: "\(isLatest ? ".build/lab/latest" : "Labs")/\(folder)", exclude: isLatest ? [] : documents,
-        settings: coverage)
+        settings: coverage + [hidingModules(except: imports, from: name)])
       : library(name, imports, path: "Sources/\(folder)", exclude: glue, settings: Build.optimized + coverage),
     // The component tests in `Parts` call functions that exist only in the guided form of a lab.
     tests(
@@ -244,6 +244,15 @@ let toolTests = ["CourseTestSupport", "TestTraits", "Course", "Console"]
       "submission-\(number)", lesson.modules + ["ServerHost"], path: "Sources/Grading/submissions/\(number)",
       embed: []),
   ]
+}
+
+/// SwiftPM lets a module import any other that has been built, but the grader offers a lab only its dependencies. Giving
+/// the others an alias that does not exist makes both builds accept the same imports.
+@MainActor func hidingModules(except imports: [String], from lab: String) -> SwiftSetting {
+  let modules = course.map { library($0.name, $0.dependencies) } + targetsByFolder().values.joined()
+  let hidden = Set(modules.filter { !$0.isTest && !$0.name.contains("-") }.map(\.name))
+    .subtracting(needed(by: imports, in: modules) + [lab])
+  return .unsafeFlags(hidden.sorted().flatMap { ["-module-alias", "\($0)=\($0)_is_not_for_labs"] })
 }
 
 // MARK: Settings

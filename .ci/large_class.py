@@ -49,7 +49,7 @@ def measure(grader: Grader) -> list[Usage]:
 
 
 def verdicts(grade: Any) -> object:
-    return grade["state"], grade["mark"], [test["passed"] for test in grade["tests"]], grade.get("doubt")
+    return grade["state"], grade.get("mark"), [test["passed"] for test in grade["tests"]], grade.get("doubt")
 
 
 def disk_mib() -> int:
@@ -60,7 +60,7 @@ def main(work: Path) -> None:
     for kind in COUNTS:
         write(work / "kinds" / kind, KINDS[kind])
     quiet = Grader(work / "kinds", work / "quiet").finish()
-    print({kind: grade["mark"] for kind, grade in quiet.items()}, flush=True)
+    print({kind: grade.get("mark") for kind, grade in quiet.items()}, flush=True)
     assert quiet["solved"]["mark"] == 100 and [kind for kind in quiet if "doubt" in quiet[kind]] == ["forges"]
 
     kinds = [kind for kind, count in COUNTS.items() for _ in range(count)]

@@ -125,6 +125,10 @@ expect 1 '^FAIL +1 .* does not compile' lab test all
 shows '^1 of 2 lessons passed'
 expect 1 'Foundation has a .Timer. too' lab test 1
 
+step "An import that the grader would reject is rejected, although the module has been built"
+sed -i 's/^import Foundation/import Simulator/' Labs/1-LeaderElection/ElectingServer.swift
+expect 1 'lab 1 may import only Vocabulary and Holes' lab test 1
+
 for lesson in $lessons; do
   start_over
   step "Lesson $lesson: the untouched lab compiles, passes no test, and names its first hole"

@@ -47,14 +47,14 @@ enum Files {
 
   /// Reads the history in a file.
   static func history(in file: String) throws(CommandError) -> RecordedHistory {
-    let data: Data
+    let text: String
     do {
-      data = try Data(contentsOf: URL(fileURLWithPath: file))
+      text = try String(reading: URL(fileURLWithPath: file))
     } catch {
-      throw .environment("\(file) cannot be read: \(error.localizedDescription)")
+      throw .environment("\(file) cannot be read: \(error.reason)")
     }
     do {
-      return try RecordedHistory(Array(data))
+      return try RecordedHistory(text)
     } catch {
       throw .environment("\(file):\(error.line): \(error.message)")
     }

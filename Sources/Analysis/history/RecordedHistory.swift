@@ -13,8 +13,8 @@ struct RecordedHistory {
   /// Anything about the file that may affect the verdict.
   private(set) var notes: [String]
 
-  init(_ bytes: [UInt8]) throws(HistoryParseError) {
-    let log = try EventLog.read(bytes)
+  init(_ text: String) throws(HistoryParseError) {
+    let log = try EventLog.read(text)
     let schedule = try Schedule(log.events)
     isCollection = log.isCollection
     notes = log.notes + schedule.notes

@@ -22,7 +22,7 @@ struct Manifest: Decodable {
     let settings: [Setting]
 
     func sources(in package: Checkout) -> [String] {
-      package.files(in: path, endingIn: ".swift")
+      package.swiftFiles(in: path)
         .filter { file in !exclude.contains { file == $0 || file.hasPrefix($0 + "/") } }
         .map { package.url("\(path)/\($0)").path }
     }

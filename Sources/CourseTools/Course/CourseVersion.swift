@@ -13,7 +13,6 @@ package struct CourseVersion: RawRepresentable, Codable, Comparable, Hashable, S
   /// The data of versions 1 and 2 has no version field.
   package static let first = CourseVersion(rawValue: 1)
   package static let second = CourseVersion(rawValue: 2)
-  package static let firstWithRubrics = CourseVersion(rawValue: 4)
   package static let current = CourseVersion(rawValue: 7)
 
   package var description: String { "\(rawValue)" }

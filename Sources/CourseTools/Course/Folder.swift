@@ -54,9 +54,8 @@ extension FolderProtocol {
     return all.filter { !$0.hasSuffix(".DS_Store") }.sorted()
   }
 
-  /// The files below a folder whose names have a suffix, in alphabetical order, relative to the folder.
-  ///
-  /// Like SwiftPM, it skips hidden files and broken links, such as Emacs's lock `.#Election.swift`.
+  /// The files below a folder whose names have a suffix, in alphabetical order, relative to the folder. Hidden files and
+  /// broken links are skipped.
   package func files(in folder: String, endingIn suffix: String) -> [String] {
     entries(in: folder).filter { name in
       name.hasSuffix(suffix) && !name.hasPrefix(".") && !name.contains("/.") && isFile("\(folder)/\(name)")
@@ -72,11 +71,6 @@ extension FolderProtocol {
     let name = path.split(separator: "/").last ?? ""
     return [".#", "._"].contains(where: name.hasPrefix)
       || ["~", "#", ".swp", ".swo", ".swn", ".kate-swp", ".bak", ".orig", ".save"].contains(where: name.hasSuffix)
-  }
-
-  /// The Swift files of a folder with their texts, by their paths relative to `root`.
-  package func sources(in folder: String) throws -> [(path: String, text: String)] {
-    try files(in: folder, endingIn: ".swift").map { ("\(folder)/\($0)", try text(of: "\(folder)/\($0)")) }
   }
 }
 

@@ -19,6 +19,12 @@ extension Lesson {
   /// The provided modules that the lesson introduces, in dependency order.
   package var modules: [String] { libraries + checkers }
 
+  /// The course's modules that its code may import. `Package.swift` hides all others from a lab.
+  package var importableModules: [String] {
+    let libraries = stack.flatMap(\.libraries)
+    return ["Vocabulary", "Holes"] + (libraries.isEmpty ? [] : ["Bytes"]) + libraries + prerequisites.map(\.name)
+  }
+
   /// Whether students who received these lessons may skip this one. An instructor who hands out an optional lesson in
   /// place of required ones has assigned it.
   package func isOptional(among lessons: [Lesson]) -> Bool {

@@ -13,8 +13,8 @@ package struct MissingFiles: Equatable {
   package let folder: String
 
   package init?(of lesson: Lesson, in checkout: Checkout) {
-    let hasFiles = !checkout.files(in: lesson.labFolder, endingIn: ".swift").isEmpty
-    let hasSolution = !checkout.files(in: lesson.sourceFolder, endingIn: ".swift").isEmpty
+    let hasFiles = !checkout.swiftFiles(in: lesson.labFolder).isEmpty
+    let hasSolution = !checkout.swiftFiles(in: lesson.sourceFolder).isEmpty
     self.lesson = lesson
     guard hasFiles || hasSolution || checkout.exists(lesson.testFolder) else { return nil }
     if !hasFiles {

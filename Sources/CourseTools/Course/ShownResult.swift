@@ -1,7 +1,7 @@
 /// What `lab submit` showed for one lab. The archive records it, so that the grader can compare its own mark.
 package struct ShownResult: Codable, Equatable, Sendable {
   package let lesson: Int
-  /// The mark or, without a rubric, the percentage of the points. Nil if the lab was not tested.
+  /// Nil if the lab was not tested.
   package var mark: Int?
   /// Whether the submitted files compiled; nil if they were never built.
   package var compiled: Bool?

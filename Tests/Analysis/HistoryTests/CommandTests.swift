@@ -170,7 +170,7 @@ struct CommandTests {
 
   @Test("a report line shows the name, verdict, operation count and time")
   func reportLine() throws {
-    let result = HistoryResult(try RecordedHistory(Array(violatingLog.utf8)), Options())
+    let result = HistoryResult(try RecordedHistory(violatingLog), Options())
     let line = Report.line(about: "a.log", result, width: 8)
     #expect(line.hasPrefix("a.log     not-linearizable  1 operation        "))
     #expect(line.hasSuffix("s"))
@@ -195,7 +195,7 @@ struct CommandTests {
     let gets = [0, 1, 0].flatMap { [line(20, "invoke", "get", "nil"), line(20, "ok", "get", "\"\($0)\"")] }
     let log = (calls + gets + writers.map { line($0, "ok", "put", "\"\($0)\"") }).joined()
 
-    let result = HistoryResult(try RecordedHistory(Array(log.utf8)), options)
+    let result = HistoryResult(try RecordedHistory(log), options)
     #expect(result.verdict == .unknown)
     #expect(result.reason == "the search reached its memory limit of 1 MiB")
     #expect(

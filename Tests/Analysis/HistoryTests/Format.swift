@@ -47,12 +47,12 @@ func operation(_ function: String, _ value: String, as type: String = "ok", by p
 
 /// Parses a history file's text, and checks it for linearizability with these command-line flags.
 func checkHistory(_ text: String, _ flags: String...) throws -> HistoryResult {
-  HistoryResult(try RecordedHistory(Array(text.utf8)), try Options(parsing: ["file"] + flags))
+  HistoryResult(try RecordedHistory(text), try Options(parsing: ["file"] + flags))
 }
 
 /// Returns the error from parsing this text, and fails the test if there is none.
 func parseError(of text: String, sourceLocation: SourceLocation = #_sourceLocation) throws -> HistoryParseError {
   try #require(throws: HistoryParseError.self, "\(text)", sourceLocation: sourceLocation) {
-    try RecordedHistory(Array(text.utf8))
+    try RecordedHistory(text)
   }
 }

@@ -44,11 +44,12 @@ struct FormatTests {
   @Test("the encoding and line endings don't matter", arguments: Format.allCases, ["\n", "\r\n", "\r"])
   func decodes(format: Format, lineEnding: String) throws {
     let text = format.text(registerEvents(reading: 2)).replacing("\n", with: lineEnding)
-    for encoding in [String.Encoding.utf8, .utf16LittleEndian, .utf16BigEndian] {
-      for byteOrderMark in ["", "\u{FEFF}"] {
-        let history = try RecordedHistory(Array(try #require((byteOrderMark + text).data(using: encoding))))
-        #expect(history.count == 5 && HistoryResult(history, Options()).verdict == .notLinearizable)
-      }
+    let file = FileManager.default.temporaryDirectory.appending(path: "history-\(UUID().uuidString)")
+    defer { try? FileManager.default.removeItem(at: file) }
+    for (mark, encoding) in [("", String.Encoding.utf8), ("\u{FEFF}", .utf8), ("", .utf16), ("\u{FEFF}", .utf16BigEndian)] {
+      try #require((mark + text).data(using: encoding)).write(to: file)
+      let history = try Files.history(in: file.path)
+      #expect(history.count == 5 && HistoryResult(history, Options()).verdict == .notLinearizable)
     }
   }
 

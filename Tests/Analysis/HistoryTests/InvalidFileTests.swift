@@ -1,3 +1,5 @@
+import Console
+import Foundation
 import TestTraits
 import Testing
 
@@ -79,10 +81,13 @@ struct InvalidFileTests {
     #expect(try parseError(of: "{:value " + String(repeating: opening, count: 100_000)).line == 1)
   }
 
-  @Test("invalid UTF-8 is rejected", arguments: [[0xFF, 0xFE, 0x00], [0x7B, 0xC3, 0x28], [0x7B, 0x80]])
+  @Test("a file that is not Unicode is rejected", arguments: [[0xFF, 0xFE, 0x00], [0x7B, 0xC3, 0x28], [0x7B, 0, 0x7D, 0]])
   func rejectsBytes(bytes: [UInt8]) throws {
-    let error = try #require(throws: HistoryParseError.self) { try RecordedHistory(Array("{}\n".utf8) + bytes) }
-    #expect(error.line == 2 && error.message.contains("not UTF-8"))
+    let file = FileManager.default.temporaryDirectory.appending(path: "history-\(UUID().uuidString)")
+    defer { try? FileManager.default.removeItem(at: file) }
+    try Data(bytes).write(to: file)
+    let error = try #require(throws: CommandError.self) { try Files.history(in: file.path) }
+    #expect(error.message.hasSuffix("it is not Unicode text; save it as UTF-8"))
   }
 
   /// Skipping the last completion would leave the read pending and hide the violation.
@@ -113,7 +118,7 @@ struct InvalidFileTests {
   func survivesFragments(format: Format) {
     let bytes = Array(format.text(operation("cas", #"[1 "\u00e9\né"] | #e {:a [\} #_ 1]}"#, as: "fail")).utf8)
     for start in bytes.indices {
-      for end in stride(from: start, to: bytes.count, by: 3) { _ = try? RecordedHistory(Array(bytes[start..<end])) }
+      for end in stride(from: start, to: bytes.count, by: 3) { _ = try? RecordedHistory(String(decoding: bytes[start..<end], as: UTF8.self)) }
     }
   }
 }

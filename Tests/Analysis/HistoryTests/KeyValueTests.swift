@@ -25,7 +25,7 @@ struct KeyValueTests {
   /// Parses a Jepsen history, given the contents of one map in EDN (Clojure's data notation) for each event.
   private func parse(_ lines: String...) throws -> History<KeyValueModel> {
     let text = lines.map { "{\($0)}\n" }.joined()
-    guard case .keyValue(let history) = try RecordedHistory(Array(text.utf8)).workload else {
+    guard case .keyValue(let history) = try RecordedHistory(text).workload else {
       throw LineError("expected a key-value history, but another workload was detected")
     }
     return history

@@ -6,8 +6,8 @@ struct EventLog {
   /// Anything about the file that may affect the verdict.
   var notes: [String] = []
 
-  static func read(_ data: [UInt8]) throws(HistoryParseError) -> EventLog {
-    let text = try SourceText(data)
+  static func read(_ contents: String) throws(HistoryParseError) -> EventLog {
+    let text = SourceText(contents)
     if EDNFormat.matches(text) { return try EDNFormat.read(text) }
     let lines = text.lines
     guard let first = lines.first, let last = lines.last else {

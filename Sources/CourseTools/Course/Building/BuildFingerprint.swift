@@ -22,7 +22,7 @@ struct BuildFingerprint {
   /// Reads the current sources.
   func sources() throws -> Sources {
     try modules.reduce(into: [:]) { sources, module in
-      sources[module] = try package.files(in: module.path, endingIn: ".swift").reduce(into: [:]) { files, name in
+      sources[module] = try package.swiftFiles(in: module.path).reduce(into: [:]) { files, name in
         files[name] = Data(try package.bytes(of: "\(module.path)/\(name)"))
       }
     }

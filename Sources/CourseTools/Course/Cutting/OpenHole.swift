@@ -62,7 +62,7 @@ extension Checkout {
   ///
   /// - Parameter originals: the edited files as they were handed out, by path.
   package func openHoles(of lesson: Lesson, originals: [String: String] = [:]) throws -> [OpenHole] {
-    try files(in: lesson.labFolder, endingIn: ".swift").flatMap {
+    try swiftFiles(in: lesson.labFolder).flatMap {
       let path = "\(lesson.labFolder)/\($0)"
       return OpenHole.holes(in: try text(of: path), of: path, original: originals[path])
     }.sorted { OpenHole.precedes($0.number, $1.number) }

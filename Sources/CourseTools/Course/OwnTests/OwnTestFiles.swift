@@ -16,7 +16,7 @@ package struct OwnTestFiles: Sendable {
 
   package init(of lesson: Lesson, in checkout: Checkout) throws {
     courseTests = Set(try checkout.pointsTable(of: lesson).tests)
-    for name in checkout.files(in: lesson.testFolder, endingIn: ".swift") {
+    for name in checkout.swiftFiles(in: lesson.testFolder) {
       let path = "\(lesson.testFolder)/\(name)"
       guard !lesson.isHiddenTest(path) else { continue }
       let text = String(decoding: try checkout.bytes(of: path), as: UTF8.self)

@@ -53,7 +53,7 @@ extension Checkout {
       let location = "#sourceLocation(file: \(url(original).path.debugDescription), line: 1)\n"
       staged["Open/\(name)"] = location + server.files[name, default: ""]
     }
-    for name in files(in: lesson.latestFolder, endingIn: ".swift") where staged[name] == nil {
+    for name in swiftFiles(in: lesson.latestFolder) where staged[name] == nil {
       try FileManager.default.removeItem(at: url("\(lesson.latestFolder)/\(name)"))
     }
     for (name, text) in staged { try writeIfChanged(text, to: "\(lesson.latestFolder)/\(name)") }

@@ -15,53 +15,60 @@ package struct CourseSettings: Encodable, Equatable, Sendable {
   /// The keys that students receive.
   package static let publicKeys = keys.prefix(3)
 
-  /// Without a rubric, a lab's score is the sum of the points of the tests that pass.
-  package var rubric: Rubric?
+  package var rubric: Rubric
   package var withholdHints = false
   package var withholdNotes = false
 
-  package init(rubric: Rubric? = nil) { self.rubric = rubric }
+  package init(rubric: Rubric = Rubric()) { self.rubric = rubric }
 
   /// Reads the settings of a course or a student repository, in which an omitted key has its built-in default. The
   /// rubric is checked against the tests of `course`.
   package init(reading file: URL, for lessons: [Lesson] = Lesson.all, in course: Checkout) throws {
-    try read(file, for: lessons, in: course) { Rubric() }
+    self.init()
+    try read(file, for: lessons, in: course)
   }
 
   /// The settings without the names of hidden tests, which a student's `lab test` would reject as misspelled.
   package func withoutHiddenTests(of course: Checkout) throws -> CourseSettings {
     var settings = self
     for lesson in Lesson.all {
-      guard let weights = rubric?.testWeights[lesson.number] else { continue }
+      guard let weights = rubric.testWeights[lesson.number] else { continue }
       let table = try course.pointsTable(of: lesson)
       let visible = weights.filter { name, _ in
         let tests = table.selected(by: name).filter(table.names.contains)
         return tests.isEmpty || !tests.allSatisfy(table.hidden.contains)
       }
-      settings.rubric?.testWeights[lesson.number] = visible.isEmpty ? nil : visible
+      settings.rubric.testWeights[lesson.number] = visible.isEmpty ? nil : visible
     }
     return settings
   }
 
-  /// - Parameter base: the rubric that supplies the keys that the file's rubric omits.
-  fileprivate mutating func read(_ file: URL, for lessons: [Lesson], in course: Checkout, base: () throws -> Rubric)
-    throws
-  {
-    guard let data = try? Data(contentsOf: file) else {
-      throw CommandError.usage("cannot read the settings file \(file.path)")
-    }
+  /// The text of a settings file.
+  package static func text(of file: URL) throws -> String {
     do {
-      let settings = try SettingsValue(parsing: DecodedText(Array(data)).text)
+      return try String(reading: file)
+    } catch {
+      throw CommandError.usage("cannot read the settings file \(file.path): \(error.reason)")
+    }
+  }
+
+  /// Applies the changes in a file.
+  fileprivate mutating func read(_ file: URL, for lessons: [Lesson], in course: Checkout) throws {
+    let text = try Self.text(of: file)
+    do {
+      let settings = try SettingsValue(parsing: text)
       try settings.requireKnownKeys(Self.keys)
       // One assignment's settings can refer to the course's, so that the rubric is written only once.
       if let name = try? settings["rubric"]?.text(), !course.hasSettings(at: file) {
         guard name == "course" else {
-          throw Unreadable("\"rubric\" must be \"course\", an object or null, not \(name.quoted)")
+          throw Unreadable("\"rubric\" must be \"course\" or an object, not \(name.quoted)")
         }
         rubric = try course.settings(for: lessons).rubric
-        guard rubric != nil else { throw Unreadable("it refers to the course's rubric, but \(Self.file) has none") }
       } else if let value = settings["rubric"] {
-        rubric = value.isNull ? nil : try Rubric(value, over: base(), for: lessons, in: course)
+        guard !value.isNull else {
+          throw Unreadable("every lab is marked by a rubric; Notes/CHANGELOG.md has one to use instead of null")
+        }
+        rubric = try Rubric(value, over: rubric, for: lessons, in: course)
       }
       withholdHints = try settings["withholdHints"]?.flag() ?? withholdHints
       withholdNotes = try settings["withholdNotes"]?.flag() ?? withholdNotes
@@ -85,10 +92,8 @@ extension Checkout {
     for lessons: [Lesson], applying file: URL? = nil, over stored: CourseSettings? = nil
   ) throws -> CourseSettings {
     if let file, hasSettings(at: file) { return try CourseSettings(reading: file, for: lessons, in: self) }
-    let base = try stored ?? ownSettings(for: lessons)
-    guard let file else { return base }
-    var settings = base
-    try settings.read(file, for: lessons, in: self) { try base.rubric ?? ownSettings(for: lessons).rubric ?? Rubric() }
+    var settings = try stored ?? ownSettings(for: lessons)
+    if let file { try settings.read(file, for: lessons, in: self) }
     return settings
   }
 

@@ -20,14 +20,14 @@ struct StepsCommand {
     let passed = steps.count(where: \.isSuccess)
     try context.terminal.printLine(
       "\n\(passed) of \(counted(steps.count, "hole")) can be tested without filling a later hole")
-    let unfair = labs.compactMap(\.marks).flatMap(\.problems).count
+    let unfair = labs.flatMap(\.marks.problems).count
     if unfair > 0 { try context.terminal.printLine("\(counted(unfair, "mark is", "marks are")) unfair; see above") }
     return passed == steps.count && unfair == 0 && labs.compactMap(\.firstRun).allSatisfy(\.problems.isEmpty)
   }
 
   private func runSteps(
     _ lesson: Lesson, in context: Context
-  ) throws -> (steps: [LabStep], marks: MarkProgression?, firstRun: FirstRunCheck?) {
+  ) throws -> (steps: [LabStep], marks: MarkProgression, firstRun: FirstRunCheck?) {
     let checkout = context.checkout
     let terminal = context.terminal
     let table = try checkout.pointsTable(of: lesson)
@@ -35,7 +35,7 @@ struct StepsCommand {
     terminal.printStatus("Building the package for lesson \(lesson.number) …")
     let baseline = try BaselineBuild(Zoo(lesson: lesson, checkout: checkout), on: terminal)
     let runners = try baseline.runners(BugsRequest.processors, terminal)
-    let paths = checkout.files(in: lesson.sourceFolder, endingIn: ".swift").map { "\(lesson.sourceFolder)/\($0)" }
+    let paths = checkout.swiftFiles(in: lesson.sourceFolder).map { "\(lesson.sourceFolder)/\($0)" }
     let sources = Dictionary(uniqueKeysWithValues: try paths.map { ($0, try checkout.text(of: $0)) })
     let holes = sources.values.flatMap { HoleMarkers(in: $0).holes.map(\.hole) }.sorted(by: OpenHole.precedes)
     let handout = try checkout.text(of: lesson.handout)
@@ -65,13 +65,11 @@ struct StepsCommand {
     let steps = holes.enumerated().map { index, hole in
       LabStep(filling: hole, from: results[index], to: results[index + 1], in: handout)
     }
-    let marks = rubric.map { rubric in
-      MarkProgression(holes: holes, results: results) {
-        Mark(of: table.markedTests(with: $0), inLab: lesson.number, by: rubric).value
-      }
+    let marks = MarkProgression(holes: holes, results: results) {
+      Mark(of: table.markedTests(with: $0), inLab: lesson.number, by: rubric).value
     }
     try terminal.printLine(
-      (steps.map(\.text) + [marks?.text, firstRun?.text].compactMap(\.self)).joined(separator: "\n"))
+      (steps.map(\.text) + [marks.text, firstRun?.text].compactMap(\.self)).joined(separator: "\n"))
     return (steps, marks, firstRun)
   }
 }

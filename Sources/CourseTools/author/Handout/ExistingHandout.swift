@@ -78,6 +78,11 @@ struct ExistingHandout {
     throw CommandError.failed("\(repository.url(file).path) is missing; restore it from git, or pass --settings")
   }
 
+  /// Versions before 7 could hand out a repository without a rubric. An update gives it the course's.
+  var hasRubric: Bool {
+    (try? SettingsValue(parsing: CourseSettings.text(of: repository.url(CourseSettings.file))))?["rubric"] != nil
+  }
+
   /// The new paths of the files that have to move.
   var movingPaths: some Sequence<String> { oldPaths.keys }
 

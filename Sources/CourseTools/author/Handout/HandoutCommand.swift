@@ -59,9 +59,11 @@ struct HandoutCommand: Equatable {
     // Unreadable settings are an error, unless a file replaces them.
     let stored = Result { try existing.settings(checkedAgainst: course) }
     let oldSettings = settings == nil ? try stored.get() : try? stored.get()
+    var kept = oldSettings
+    if !existing.hasRubric { kept?.rubric = try course.settings.rubric }
     let handout = try Handout(
       of: course, selection: selection, hidden: existing.hidden,
-      settings: publicSettings(over: oldSettings, in: course), omitting: settings)
+      settings: publicSettings(over: kept, in: course), omitting: settings)
     if let leak = try leaks(of: course, in: handout).first { throw CommandError.failed(leak.message) }
     let plan = try UpdatePlan(from: existing, to: handout)
     guard force || plan.report.overwritten.isEmpty else { throw plan.report.conflictError }

@@ -47,14 +47,12 @@ struct HandoutReadme {
     minutes from a limited budget, so test on your own machine first.
 
     Only your files in `Labs/` are graded, using the course's own tests. Don't edit files outside that folder.
-    Write your answers to a lab's questions in its `answers.md`.\(settings.rubric == nil ? "" : Self.marksNote)
+    Write your answers to a lab's questions in its `answers.md`. `lab test` shows [your mark](Notes/reference/marks.md).
 
     Keep your repository private, and don't publish your solutions: other students will take this course too.
 
     """
   }
-
-  private static let marksNote = " `lab test` shows [your mark](Notes/reference/marks.md)."
 
   private var withheldNote: String {
     let parts = (settings.withholdHints ? ["hints"] : []) + (settings.withholdNotes ? ["lecture notes"] : [])

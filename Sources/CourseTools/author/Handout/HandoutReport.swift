@@ -43,10 +43,7 @@ struct HandoutReport {
   private var settingsSection: String {
     let settings = handout.settings
     let lines = [
-      (
-        settings.rubric != nil, "Students see marks by your rubric. If you used --settings, pass it to `lab grade` too."
-      ),
-      (settings.rubric == nil, "The settings have no rubric, so students see points that differ from the grader's."),
+      (true, "Students see marks by your rubric. If you used --settings, pass it to `lab grade` too."),
       (settings.withholdHints, "The hints are withheld."),
       (settings.withholdNotes, "The lecture notes for the assigned labs are withheld."),
       (isUnversioned, "The course is not in git, so any files that you added to it were copied too. Check them."),

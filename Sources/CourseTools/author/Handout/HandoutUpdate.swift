@@ -99,9 +99,8 @@ struct HandoutUpdate: Encodable {
 extension CourseSettings {
   /// Describes how these settings differ from the earlier ones.
   func changes(from old: CourseSettings) -> [String] {
-    let marks = rubric == nil ? "The rubric is removed, so students see points." : "Students see marks by a new rubric."
-    return [
-      (rubric != old.rubric, marks),
+    [
+      (rubric != old.rubric, "Students see marks by a new rubric."),
       (withholdHints != old.withholdHints, "The hints are \(withholdHints ? "withheld" : "released")."),
       (withholdNotes != old.withholdNotes, "The lecture notes are \(withholdNotes ? "withheld" : "released")."),
     ].filter(\.0).map(\.1)

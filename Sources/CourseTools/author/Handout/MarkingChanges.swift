@@ -19,13 +19,13 @@ struct MarkingChanges {
   let existing: ExistingHandout
   let changes: [String: FileTransaction.Change]
 
-  func labs(from oldRubric: Rubric?, to newRubric: Rubric?) -> [Lab] {
+  func labs(from oldRubric: Rubric?, to newRubric: Rubric) -> [Lab] {
     let hasNewHarness = changesBehavior(in: Self.harness)
     return existing.selection.assigned.compactMap { lesson in
       let folders = ([lesson.testFolder] + lesson.modules.map(Layout.folder)).map { $0 + "/" }
       let reasons = [
         changesBehavior(in: folders) ? "its tests" : nil,
-        oldRubric?.restricted(to: [lesson]) != newRubric?.restricted(to: [lesson]) ? "its rubric" : nil,
+        oldRubric?.restricted(to: [lesson]) != newRubric.restricted(to: [lesson]) ? "its rubric" : nil,
         hasNewHarness ? "the shared test harness" : nil,
       ].compactMap(\.self)
       return reasons.isEmpty ? nil : Lab(lesson: lesson.number, reasons: reasons)

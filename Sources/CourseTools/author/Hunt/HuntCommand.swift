@@ -71,7 +71,7 @@ struct HuntCommand: Equatable {
 
   /// Copies the lesson's files to the hunt folder, with the bug applied.
   private func copyFiles(of hunt: Hunt, to checkout: Checkout) throws {
-    for file in checkout.files(in: lesson.sourceFolder, endingIn: ".swift") {
+    for file in checkout.swiftFiles(in: lesson.sourceFolder) {
       let text = file == hunt.file ? hunt.text : try checkout.text(of: "\(lesson.sourceFolder)/\(file)")
       try checkout.write(text, to: "\(Self.folder)/\(lesson.name)/\(file)")
     }

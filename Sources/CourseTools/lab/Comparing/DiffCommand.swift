@@ -37,7 +37,7 @@ struct DiffCommand: Command {
 
   /// Throws in a student repository that does not include the solution.
   private func requireSolution(in checkout: Checkout) throws {
-    guard checkout.files(in: lesson.sourceFolder, endingIn: ".swift").isEmpty else { return }
+    guard checkout.swiftFiles(in: lesson.sourceFolder).isEmpty else { return }
     throw CommandError.environment(
       "this checkout does not include the reference solution for lesson \(lesson.number)"
         + " (\(lesson.sourceFolder)), so there is nothing to compare with")

@@ -11,7 +11,7 @@ struct SolutionComparison: Encodable {
   init(of lesson: Lesson, in checkout: Checkout, only selector: String? = nil) throws {
     self.lesson = lesson.number
     let folders = [lesson.sourceFolder, lesson.labFolder]
-    let names = Set(folders.flatMap { checkout.files(in: $0, endingIn: ".swift") }).sorted()
+    let names = Set(folders.flatMap { checkout.swiftFiles(in: $0) }).sorted()
     func text(_ folder: String, _ name: String) throws -> String {
       checkout.exists("\(folder)/\(name)") ? try checkout.text(of: "\(folder)/\(name)") : ""
     }

@@ -35,8 +35,8 @@ extension CourseMap {
       let passed: Int
       let points: Int
       let of: Int
-      /// The mark out of 100, if the course has a rubric.
-      let mark: Int?
+      /// The mark out of 100.
+      let mark: Int
       /// Whether the files have changed since the last run.
       let hasChanged: Bool
       /// The tests that were run.
@@ -54,13 +54,16 @@ extension CourseMap {
 extension CourseMap.Document.LessonSummary {
   fileprivate init(_ entry: CourseMap.LessonEntry, state: LessonStatus.State, progress: Progress) {
     let lesson = entry.lesson
-    let status = entry.status ?? LessonStatus(lesson: lesson, open: [], holes: nil, tests: [])
+    let status =
+      entry.status
+      ?? LessonStatus(
+        lesson: lesson, open: [], holes: nil, tests: [], mark: Mark(of: [], inLab: lesson.number, by: Rubric()))
     self.init(
       number: lesson.number, title: lesson.title, teaches: lesson.teaches,
       state: state, form: status.form, isHere: entry.status != nil,
       holes: status.holes, openHoles: status.open.map(\.number), hints: progress.hintsShown(in: lesson),
       tests: status.testCount, passed: status.passed.count, points: status.earned, of: status.points,
-      mark: status.mark?.value,
+      mark: status.mark.value,
       hasChanged: status.hasChanged,
       results: status.tests.map {
         Test(test: $0.test, passed: $0.passed, points: $0.passed ? $0.points : 0, of: $0.points)

@@ -4,7 +4,7 @@ import Console
 extension CourseMap {
   func text(on terminal: Terminal) -> String {
     let heading = terminal.styled("Raft, one layer at a time", .bold)
-    let columns = row("", ["holes", "tests", entries.contains { $0.status?.mark != nil } ? "mark" : "points"])
+    let columns = row("", ["holes", "tests", "mark"])
     let table = [terminal.styled(columns, .faint)] + entries.map { row(of: $0, on: terminal) } + [totalRow]
     let paragraphs = missingFolders.map { $0.text.wrapped() } + [next.wrapped(after: "Next: ")]
     return ([heading, table.joined(separator: "\n")] + paragraphs).joined(separator: "\n\n")
@@ -27,18 +27,18 @@ extension CourseMap {
     let withoutTotal = status.form == .open ? "open form" : "\(status.open.count) open"
     let holes = status.holes.map { "\(status.filled ?? 0) of \($0)" } ?? withoutTotal
     return [
-      holes, "\(status.passed.count) of \(status.testCount)", "\(status.score.earned) of \(status.score.of)",
+      holes, "\(status.passed.count) of \(status.testCount)", "\(status.mark.value) of 100",
     ]
   }
 
   private var totalRow: String {
     let totals = totals
-    let scores = entries.filter(isAssigned).compactMap(\.status?.score)
+    let marks = entries.filter(isAssigned).compactMap(\.status?.mark.value)
     return row(
       "\(indent)total",
       [
         totals.holes == 0 ? "" : "\(totals.filled) of \(totals.holes)", "\(totals.passed) of \(totals.tests)",
-        "\(scores.reduce(0) { $0 + $1.earned }) of \(scores.reduce(0) { $0 + $1.of })",
+        "\(marks.reduce(0, +)) of \(100 * marks.count)",
       ])
   }
 

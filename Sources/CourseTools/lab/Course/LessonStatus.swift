@@ -22,8 +22,8 @@ struct LessonStatus {
   var isBroken = false
   /// The files that have been deleted. Their holes do not count as filled.
   var missing: [String] = []
-  /// The mark for the recorded results; nil without a rubric.
-  var mark: Mark?
+  /// The mark for the recorded results.
+  let mark: Mark
 
   /// How many holes are filled; nil if that is unknown.
   var filled: Int? { missing.isEmpty && hasStarted ? holes.map { max(0, $0 - open.count) } : nil }
@@ -33,9 +33,6 @@ struct LessonStatus {
   var testCount: Int { max(suite.tests, tests.count) }
   /// The maximum number of points.
   var points: Int { max(suite.points, tests.reduce(0) { $0 + $1.points }) }
-
-  /// The one score that the student is shown.
-  var score: (earned: Int, of: Int) { mark.map { ($0.value, 100) } ?? (earned, points) }
 
   var isDone: Bool { next == nil }
 
@@ -71,13 +68,14 @@ extension LessonStatus {
     let checksum = try checkout.checksum(of: lesson)
     let table = try checkout.pointsTable(of: lesson, in: form)
     let rubric = try checkout.settings(for: [lesson]).rubric
-    let withdrawn = table.names.filter { rubric?.withdraws($0, inLab: lesson.number) == true }
+    let withdrawn = table.names.filter { rubric.withdraws($0, inLab: lesson.number) }
     let current = try checkout.currentResults(of: lesson)
     let tests = current.filter { !withdrawn.contains($0.test) }
     let isLocked = try !checkout.lockedServerFiles(of: lesson).isEmpty
     let hasFilledHole = holes.map { open.count < $0 } ?? true
     let hasStarted = !isLocked && (progress.hasStarted(lesson) || hasFilledHole)
     let files = hasStarted ? try LessonFiles(of: lesson, in: checkout) : nil
+    let isBroken = progress.isBroken(lesson, files: checksum)
     self.init(
       lesson: lesson, form: form,
       open: try files.map { try checkout.openHoles(of: lesson, originals: $0.originals) } ?? open, holes: holes,
@@ -85,9 +83,8 @@ extension LessonStatus {
       hasStarted: hasStarted,
       hasChanged: tests.contains { $0.files != nil && $0.files != checksum },
       hasOutdatedResults: current.count < progress.tests(of: lesson).count,
-      isBroken: progress.isBroken(lesson, files: checksum),
-      missing: files?.missing ?? [])
+      isBroken: isBroken, missing: files?.missing ?? [],
+      mark: Mark(of: table.markedTests(with: isBroken ? [] : tests), inLab: lesson.number, by: rubric))
     suite.tests -= withdrawn.count
-    mark = rubric.map { Mark(of: table.markedTests(with: isBroken ? [] : tests), inLab: lesson.number, by: $0) }
   }
 }

@@ -33,16 +33,16 @@ extension Checkout {
   }
 
   /// The checksum of the student's files for a lesson.
-  func checksum(of lesson: Lesson) throws -> UInt32 { try checksum(of: lesson.labFolder, [".swift"]) }
+  func checksum(of lesson: Lesson) throws -> UInt32 { try checksum(of: lesson.labFolder) }
 
   /// The checksum of a lesson's tests and points tables, without the student's own.
   func suiteChecksum(of lesson: Lesson) throws -> UInt32 {
-    try checksum(
-      of: lesson.testFolder, [".swift", PointsTable.fileName], except: OwnTestFiles(of: lesson, in: self).paths)
+    let tables = files(in: lesson.testFolder, endingIn: PointsTable.fileName)
+    return try checksum(of: lesson.testFolder, adding: tables, except: OwnTestFiles(of: lesson, in: self).paths)
   }
 
-  private func checksum(of folder: String, _ suffixes: [String], except paths: [String] = []) throws -> UInt32 {
-    let names: [String] = suffixes.flatMap { files(in: folder, endingIn: $0) }
+  private func checksum(of folder: String, adding others: [String] = [], except paths: [String] = []) throws -> UInt32 {
+    let names = swiftFiles(in: folder) + others
     var contents: [UInt8] = []
     for name in names where !paths.contains("\(folder)/\(name)") {
       contents += name.utf8

@@ -26,7 +26,7 @@ struct LessonFiles {
 
   init(of lesson: Lesson, in checkout: Checkout) throws {
     let originalTexts = try OriginalFiles(lesson: lesson, checkout: checkout).texts()
-    let existing = checkout.files(in: lesson.labFolder, endingIn: ".swift").map { "\(lesson.labFolder)/\($0)" }
+    let existing = checkout.swiftFiles(in: lesson.labFolder).map { "\(lesson.labFolder)/\($0)" }
     files = Set(existing).union(originalTexts.keys).sorted().map { path in
       guard checkout.exists(path) else { return File(path: path, state: .missing, text: originalTexts[path]) }
       let isUntouched = originalTexts[path].map { $0 == (try? checkout.text(of: path)) } ?? false

@@ -12,8 +12,6 @@ struct SubmissionArchive {
     let version: String?
     let lessons: [Int]
     let files: [String]
-    /// Whether the student saw marks by a rubric. Nil before version 5.
-    var hasRubric: Bool?
     /// What the receipt showed for each lesson, and the rubric and the compiler behind it. Nil before version 6.
     var results: [ShownResult]?
     var rubric: Rubric?
@@ -25,9 +23,11 @@ struct SubmissionArchive {
 
   let manifest: Manifest
   /// The files with their paths in the checkout.
-  private(set) var files: [(path: String, bytes: [UInt8])] = []
+  let files: [(path: String, bytes: [UInt8])]
   /// The other files that the student has added to the labs' folders.
   private(set) var omitted: [String] = []
+  /// The answers files that are not Unicode.
+  private(set) var unreadable: [String] = []
   /// The numbers of each lesson's written questions that the archive has no answer to.
   private(set) var unanswered: [Lesson: [Int]] = [:]
 
@@ -40,33 +40,34 @@ struct SubmissionArchive {
     of lessons: [Lesson], servers: [Lesson: PortedServer] = [:], earlierLabs: [Lesson] = [],
     results: [ShownResult] = [], swift: CompilerVersion? = nil, in checkout: Checkout
   ) throws {
-    for lab in earlierLabs {
-      let paths = checkout.files(in: lab.labFolder, endingIn: ".swift").map { "\(lab.labFolder)/\($0)" }
-      files += try paths.map { ($0, try checkout.bytes(of: $0)) }
-    }
-    for lesson in lessons {
-      let questions = WrittenQuestions(of: lesson, in: checkout)
-      for path in checkout.files(below: lesson.labFolder) where path != lesson.handout && !path.contains("/.") {
-        guard path.hasSuffix(".swift") || path.lowercased() == lesson.answers.lowercased() else {
-          omitted.append(path)
+    var files: [(path: String, bytes: [UInt8])] = []
+    for lab in earlierLabs + lessons {
+      let sources = checkout.swiftFiles(in: lab.labFolder).map { "\(lab.labFolder)/\($0)" }
+      files += try sources.map { ($0, try checkout.bytes(of: $0)) }
+      guard lessons.contains(lab) else { continue }
+      let questions = WrittenQuestions(of: lab, in: checkout)
+      unanswered[lab] = questions.unanswered(in: "")
+      for path in checkout.files(below: lab.labFolder) where path != lab.handout && !path.contains("/.") {
+        guard path.lowercased() == lab.answers.lowercased() else {
+          if !sources.contains(path) { omitted.append(path) }
           continue
         }
-        let bytes = try checkout.bytes(of: path)
-        if path.hasSuffix(".swift") || questions.areAnswered(in: String(decoding: bytes, as: UTF8.self)) {
-          files.append((path, bytes))
-        }
+        let unicode = try? String(reading: checkout.url(path))
+        let text = try unicode ?? String(decoding: checkout.bytes(of: path), as: UTF8.self)
+        guard questions.areAnswered(in: text) else { continue }
+        if unicode == nil { unreadable.append(path) }
+        files.append((path, Array(text.utf8)))
+        unanswered[lab] = questions.unanswered(in: text)
       }
-      let answers = files.filter { $0.path.lowercased() == lesson.answers.lowercased() }
-      let texts = answers.compactMap { try? DecodedText($0.bytes, penalty: \.garbledWordCount).text }
-      unanswered[lesson] = questions.unanswered(in: texts.joined(separator: "\n"))
-      if let server = servers[lesson] { Self.substitute(server, for: lesson, in: &files) }
+      if let server = servers[lab] { Self.substitute(server, for: lab, in: &files) }
     }
+    self.files = files
     let version = try Git(of: checkout)?
       .output(of: ["log", "-1", "--format=%H", "--", "Package.swift", "Sources", "Tests"])?.trimmed
     let rubric = try checkout.settings(for: lessons).rubric
     manifest = Manifest(
       version: version.flatMap { $0.isEmpty ? nil : $0 }, lessons: lessons.map(\.number), files: files.map(\.path),
-      hasRubric: rubric != nil, results: results, rubric: rubric?.restricted(to: lessons), swift: swift)
+      results: results, rubric: rubric.restricted(to: lessons), swift: swift)
   }
 
   private static func substitute(

@@ -16,6 +16,8 @@ struct SubmissionReceipt {
   /// The labs that are included only because the lessons build on them.
   var earlierLabs: [Lesson] = []
   var helpers: [HelperUse] = []
+  /// The answers files that are not Unicode.
+  var unreadable: [String] = []
 
   func text(on terminal: Terminal) -> String {
     let title = terminal.styled("\(archive): \(counted(manifest.files.count, "file"))", .bold)
@@ -25,7 +27,7 @@ struct SubmissionReceipt {
     let warningList = warnings.map { $0.wrapped(after: "  - ") }.joined(separator: "\n")
     let warningsHeading = terminal.styled("Check these before you submit:", .yellow)
     let warningSection = warnings.isEmpty ? [] : ["\(warningsHeading)\n\(warningList)"]
-    return ([title, files, results, scoring.wrapped()] + warningSection).joined(separator: "\n\n")
+    return ([title, files, results, Self.scoring.wrapped()] + warningSection).joined(separator: "\n\n")
   }
 
   private func result(of status: LessonStatus) -> String {
@@ -33,13 +35,9 @@ struct SubmissionReceipt {
     return "Lesson \(status.lesson.number), \(status.lesson.title.lowercased()): your lab \(origin.number) server"
   }
 
-  private var scoring: String {
-    statuses.contains { $0.mark != nil }
-      ? "The grader uses its own seeds and any hidden tests, and tells your instructor if its mark differs. Late"
-        + " penalties are not included."
-      : "By default, the grader skips the component tests, so it reports a maximum below 100 points per lab. Passing"
-        + " every test earns full marks either way."
-  }
+  private static let scoring =
+    "The grader uses its own seeds and any hidden tests, and tells your instructor if its mark differs. Late penalties"
+    + " are not included."
 
   private func answersWarning(for status: LessonStatus) -> String? {
     let lesson = status.lesson
@@ -55,7 +53,8 @@ struct SubmissionReceipt {
         "lesson \($0): the latest server may earn a different mark; `swift run lab test \($0) --latest` shows it"
       }
       + helpers.compactMap(\.notice) + [manifest.swift?.mismatchNotice].compactMap(\.self)
-      + answers + omitted.map { "\($0) is not included; only Swift files and \(Lesson.answersFile) are" }
+      + answers + unreadable.map { "\($0) is not Unicode, so some of its characters are lost; save it as UTF-8" }
+      + omitted.map { "\($0) is not included; only the lab's Swift sources and \(Lesson.answersFile) are" }
   }
 
   /// The JSON output.
@@ -65,7 +64,7 @@ struct SubmissionReceipt {
       lessons: statuses.map {
         Document.LessonSummary(
           lesson: $0.lesson.number, tests: $0.testCount, passed: $0.passed.count, points: $0.earned, of: $0.points,
-          mark: $0.tests.isEmpty && !$0.isBroken ? nil : $0.mark?.value,
+          mark: $0.tests.isEmpty && !$0.isBroken ? nil : $0.mark.value,
           openHoles: $0.open.map(\.number))
       },
       warnings: warnings)
@@ -95,9 +94,7 @@ extension LessonStatus {
   fileprivate var lastResult: String {
     let name = "Lesson \(lesson.number), \(lesson.title.lowercased())"
     guard !tests.isEmpty else { return "\(name): not tested yet" }
-    let counts = "\(name): \(passed.count) of \(counted(testCount, "test")) passed"
-    guard let mark else { return "\(counts), \(earned) of \(counted(points, "point"))" }
-    return "\(counts). Mark: \(mark.value) of 100 points."
+    return "\(name): \(passed.count) of \(counted(testCount, "test")) passed. Mark: \(mark.value) of 100 points."
   }
 
   /// The reasons why the lesson may not be ready to submit.
@@ -107,7 +104,7 @@ extension LessonStatus {
       let others = open.count > 1 ? ", along with \(counted(open.count - 1, "other"))" : ""
       return ["lesson \(lesson.number): hole \(hole.number) is still open\(others)"]
     }
-    let cap = mark?.capNotice.map { ["lesson \(lesson.number): \($0)"] }
+    let cap = mark.capNotice.map { ["lesson \(lesson.number): \($0)"] }
     let stale = staleness.map { ["lesson \(lesson.number) \($0); run \(test)"] }
     return [holes, cap, stale].flatMap { $0 ?? [] }
   }

@@ -38,7 +38,8 @@ struct SubmitCommand: Command {
     try archive.write(to: file, force: force)
     let receipt = SubmissionReceipt(
       archive: output ?? defaultName, manifest: archive.manifest, statuses: statuses, omitted: archive.omitted,
-      origins: servers.mapValues(\.origin), unanswered: archive.unanswered, earlierLabs: earlierLabs, helpers: helpers)
+      origins: servers.mapValues(\.origin), unanswered: archive.unanswered, earlierLabs: earlierLabs, helpers: helpers,
+      unreadable: archive.unreadable)
     try context.show(format, text: receipt.text(on: context.terminal), document: receipt.document)
     return true
   }
@@ -54,11 +55,9 @@ struct SubmitCommand: Command {
   private func status(of lesson: Lesson, isReplaced: Bool, in checkout: Checkout) throws -> LessonStatus {
     guard isReplaced else { return try LessonStatus(of: lesson, in: checkout) }
     let table = try checkout.pointsTable(of: lesson, in: .open)
-    var status = LessonStatus(lesson: lesson, form: .open, open: [], holes: nil, tests: [])
-    status.suite = SuiteSize(
-      tests: table.names.count, points: table.names.reduce(0) { $0 + table.points[$1, default: 0] })
-    status.mark = try checkout.settings(for: [lesson]).rubric.map { Mark(of: [], inLab: lesson.number, by: $0) }
-    return status
+    let suite = SuiteSize(tests: table.names.count, points: table.names.reduce(0) { $0 + table.points[$1, default: 0] })
+    let mark = Mark(of: [], inLab: lesson.number, by: try checkout.settings(for: [lesson]).rubric)
+    return LessonStatus(lesson: lesson, form: .open, open: [], holes: nil, tests: [], suite: suite, mark: mark)
   }
 
   private func chosenLessons(in context: Context) throws -> [Lesson] {
@@ -80,9 +79,8 @@ extension ShownResult {
     let lesson = status.lesson
     let files = try checkout.checksum(of: lesson)
     let wasBuilt = status.tests.contains { $0.files == files }
-    let percentage = (100 * Double(status.score.earned) / Double(max(1, status.score.of))).rounded()
     let source = status.tests.contains { $0.source == .allLabs } ? CodeSource.allLabs : .labs
-    var mark = status.tests.isEmpty ? nil : Int(percentage)
+    var mark = status.tests.isEmpty ? nil : status.mark.value
     var compiled: Bool? = wasBuilt ? true : nil
     if status.isBroken {
       mark = 0
@@ -90,7 +88,7 @@ extension ShownResult {
     }
     self.init(
       lesson: lesson.number, mark: mark, compiled: compiled, isCurrent: status.staleness == nil,
-      failed: status.tests.filter { status.mark == nil ? !$0.passed : $0.violation != nil }.map(\.test),
+      failed: status.tests.filter { $0.violation != nil }.map(\.test),
       ownLabs: checkout.ownLessons(for: lesson, source).filter { $0 != lesson }.map(\.number))
   }
 }

@@ -10,7 +10,7 @@ struct BrokenBuild {
   var missing: [String] = []
   /// The maximum line width.
   var columns = Int.max
-  /// The mark of a lab that passes no test; nil without a rubric.
+  /// The mark of a lab that passes no test; nil if only some tests were selected.
   var mark: Mark?
 
   /// The student's own test files.
@@ -30,6 +30,9 @@ struct BrokenBuild {
 
   private var advice: [String] {
     guard !missing.isEmpty else {
+      if let lab = brokenLab, output.summary.contains("error: no such module") {
+        return ["Of the course's modules, lab \(lab.number) may import only \(listed(lab.importableModules))."]
+      }
       guard let type = output.summary.firstMatch(of: /'(Timer|Progress)' is ambiguous/)?.1 else { return [] }
       return ["Foundation has a `\(type)` too. No lab needs Foundation, so remove `import Foundation`."]
     }
@@ -40,11 +43,14 @@ struct BrokenBuild {
     ]
   }
 
+  private var brokenLab: Lesson? {
+    Lesson.all.first { lesson in output.files.contains { $0.hasPrefix(lesson.labFolder + "/") } }
+  }
+
   private var verdict: String {
     if !output.files.isEmpty, output.files.allSatisfy(ownTests.contains) { return "Your own tests do not compile yet." }
     guard source.isOwn else { return "The reference solution for lesson \(lesson.number) does not compile." }
-    let broken = Lesson.all.first { lesson in output.files.contains { $0.hasPrefix(lesson.labFolder + "/") } }
-    guard let broken else {
+    guard let broken = brokenLab else {
       return output.files.isEmpty
         ? "The code does not compile yet."
         : "The errors are in code that calls yours. Do not change the provided names or function signatures."

@@ -12,9 +12,7 @@ struct Grade {
   var ownResults: [TestResult] = []
   /// The open holes in the student's code; empty when the reference solution is tested.
   let openHoles: [OpenHole]
-  /// Nil in a repository without a rubric, whose score is the sum of the points.
-  var rubric: Rubric?
-  /// Nil without a rubric, and if only some tests were selected.
+  /// Nil if only some tests were selected.
   var mark: Mark?
 
   init(

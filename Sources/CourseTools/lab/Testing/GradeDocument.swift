@@ -26,7 +26,7 @@ struct GradeDocument: Encodable {
   let tests: [Test]
   let points: Int
   let of: Int
-  /// The mark out of 100, if the course has a rubric and all tests were selected.
+  /// The mark out of 100, if all tests were selected.
   let mark: Int?
   /// The compiler's errors, if the build failed.
   var compiler: String?

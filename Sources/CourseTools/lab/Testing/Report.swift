@@ -69,10 +69,7 @@ struct Report {
       separator: "\n")
   }
 
-  var score: String {
-    guard grade.rubric != nil else { return ", \(grade.earned) of \(counted(grade.points, "point"))." }
-    return grade.mark.map { ". Mark: \($0.value) of 100 points." } ?? "."
-  }
+  var score: String { grade.mark.map { ". Mark: \($0.value) of 100 points." } ?? "." }
 
   private var capNotice: String? {
     grade.mark?.capNotice(citing: evidence?.result.test)?.wrapped(to: terminal.reportColumns)
@@ -108,7 +105,7 @@ struct Report {
   }
 
   private func row(_ result: TestResult, nameWidth: Int) -> String {
-    let earned = grade.rubric != nil && result.violation == nil ? result.points : result.earned
+    let earned = result.violation == nil ? result.points : result.earned
     let points = "\(earned)/\(result.points)".alignedRight(in: 7)
     let seeds = (result.seeds > 0 ? "\(result.seeds)" : "-").alignedRight(in: 5)
     let time = "\(result.seconds.twoDecimals) s".alignedRight(in: 6)

@@ -92,7 +92,6 @@ struct TestRun {
     var grade = Grade(
       lesson: lesson, source: command.source, own: runner.build.own.filter(lesson.stack.contains),
       results: outcome.results.filter(isReported), openHoles: try openHoles())
-    grade.rubric = settings.rubric
     grade.mark = mark(for: outcome.results)
     try recorder.record(grade, checksum: files)
     if command.runsOwnTests { grade.ownResults = try runner.runOwnTests(runRequest(only: command.only)) }
@@ -110,7 +109,7 @@ struct TestRun {
 
   /// A test that the rubric withdraws is reported only if `--only` selects it.
   private func isReported(_ result: TestResult) -> Bool {
-    command.only != nil || settings.rubric?.withdraws(result.test, inLab: lesson.number) != true
+    command.only != nil || !settings.rubric.withdraws(result.test, inLab: lesson.number)
   }
 
   private func runRequest(only: String?) -> SuiteRunner.RunRequest {
@@ -133,7 +132,7 @@ struct TestRun {
       (failure ?? results.first { $0.test == first }).map(preview)
       return ""
     }
-    guard outcome.stopReason != nil, settings.rubric != nil, command.only == nil else { return outcome }
+    guard outcome.stopReason != nil, command.only == nil else { return outcome }
     // The grader counts the hangs of its two groups of tests separately. The marks agree only if the same tests run.
     // Its groups are the forgeable tests, which share a process with the student's code, and all others.
     runRequest.options.timeLimit = 2
@@ -148,8 +147,8 @@ struct TestRun {
   }
 
   private func mark(for results: [TestResult]) -> Mark? {
-    guard let rubric = settings.rubric, command.only == nil else { return nil }
-    return Mark(of: suite.markedTests(with: results), inLab: lesson.number, by: rubric)
+    guard command.only == nil else { return nil }
+    return Mark(of: suite.markedTests(with: results), inLab: lesson.number, by: settings.rubric)
   }
 
   private func openHoles() throws -> [OpenHole] {

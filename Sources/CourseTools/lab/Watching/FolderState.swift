@@ -23,7 +23,7 @@ extension Checkout {
   func labState(of lessons: [Lesson], andTestsOf tested: Lesson? = nil) -> FolderState {
     var state = FolderState()
     for folder in lessons.map(\.labFolder) + [tested?.testFolder].compactMap(\.self) {
-      for file in files(in: folder, endingIn: ".swift") {
+      for file in swiftFiles(in: folder) {
         let path = "\(folder)/\(file)"
         // An editor that saves by renaming may have removed the file since it was listed.
         guard let attributes = try? FileManager.default.attributesOfItem(atPath: url(path).path) else { continue }

@@ -97,7 +97,7 @@ struct LabBuild {
     submittedObjects = []
     for (lesson, var module) in modules.submitted {
       let lab = folder.subfolder(lesson.labFolder)
-      module.sources = lab.files(in: "", endingIn: ".swift").map { lab.url($0).path }
+      module.sources = lab.swiftFiles(in: "").map { lab.url($0).path }
       // Package.swift gives a student's code none of the reference solution's settings.
       module.settings = []
       try? FileManager.default.removeItem(at: interface(of: module))

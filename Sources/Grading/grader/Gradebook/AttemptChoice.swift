@@ -12,10 +12,13 @@ struct AttemptChoice {
   init(among attempts: [Gradebook.Row], by rule: AttemptRule) {
     selected = attempts
     guard rule != .all, attempts.count > 1 else { return }
-    let candidates = rule == .best ? attempts : Self.possiblyLatest(among: attempts)
+    let latest = attempts.compactMap(\.grade).possiblyLatest.map(\.submission)
+    let candidates = attempts.filter { rule == .best || latest.contains($0.grade?.submission ?? "") }
     guard var chosen = candidates.max(by: { ($0.result ?? -1) <= ($1.result ?? -1) }) else { return }
 
-    let others = attempts.filter { $0.result != chosen.result && $0.hasLabFiles && !$0.isNumbered(before: chosen) }
+    let others = attempts.filter {
+      $0.result != chosen.result && $0.grade?.hasLabFiles == true && !$0.isNumbered(before: chosen)
+    }
     if rule == .latest, candidates.contains(where: { $0.result != chosen.result }) {
       conflict = "cannot tell which is the latest of \(listed(candidates.map(\.summary)))"
     } else {
@@ -26,20 +29,25 @@ struct AttemptChoice {
     }
     selected = [chosen]
   }
+}
 
-  private static func possiblyLatest(among attempts: [Gradebook.Row]) -> [Gradebook.Row] {
-    let last = attempts.filter { row in !attempts.contains { row.attempt.isBefore($0.attempt) } }
+extension [SubmissionGrade] {
+  /// The attempts that are not known to be earlier than another.
+  var possiblyLatest: [SubmissionGrade] {
+    let last = filter { grade in !contains { grade.author.isBefore($0.author) } }
     // The orders of different sources can contradict each other.
-    guard !last.isEmpty else { return attempts }
+    guard !last.isEmpty else { return self }
     // A report that was uploaded with the code is not a competing attempt.
     return last.contains(where: \.hasLabFiles) ? last.filter(\.hasLabFiles) : last
   }
 }
 
+extension SubmissionGrade {
+  fileprivate var hasLabFiles: Bool { labs.contains { $0.state != .missing } }
+}
+
 extension Gradebook.Row {
   fileprivate var attempt: Attempt { grade?.author ?? Attempt(student: student) }
-
-  fileprivate var hasLabFiles: Bool { grade?.labs.contains { $0.state != .missing } == true }
 
   fileprivate var summary: String {
     "\(grade?.submission ?? student) (\(result.map { "\($0.compact) %" } ?? "no mark"))"

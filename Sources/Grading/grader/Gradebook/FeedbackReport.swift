@@ -11,9 +11,6 @@ struct FeedbackReport {
   var text: String {
     let uploads = gradebook.uploads
     var lines = gradebook.manual.map { ["Read \(counted($0.file.rows.count, "row")) from \($0.file.path)."] } ?? []
-    if let encoding = gradebook.manual?.file.assumedEncoding {
-      lines.append("Its encoding was assumed to be \(encoding). If the comments look wrong, save it as CSV in UTF-8.")
-    }
     if gradebook.manual?.file.maxAnswers == nil, hasAnswers {
       lines.append(
         "To count the written answers, read \(folder.url(AnswersPage.file).relativePath), and fill in"

@@ -6,12 +6,10 @@ extension GradeSettings {
   /// Reads the course's settings, with the changes in the assignment's file. The course's serve all assignments, so
   /// those that do not apply to this one are dropped. In the assignment's own file, they are errors.
   init(_ options: GradebookOptions, labs: [Int]) throws {
-    let path = options.settings ?? CourseSettings.file
-    guard let data = options.settings == nil ? Data("{}".utf8) : try? Data(contentsOf: URL(filePath: path)) else {
-      throw CommandError.usage("cannot read the settings file \(path)")
-    }
-    try self.init(Array(data), named: URL(filePath: path).lastPathComponent, over: options.courseSettings)
-    let overrides = try SettingsValue(parsing: DecodedText(Array(data)).text)
+    let file = URL(filePath: options.settings ?? CourseSettings.file)
+    let text = options.settings == nil ? "{}" : try CourseSettings.text(of: file)
+    try self.init(text, named: file.lastPathComponent, over: options.courseSettings)
+    let overrides = try SettingsValue(parsing: text)
     let overriddenLabs = try overrides.withoutNulls["weights"]?.fields().compactMap { Int($0.key) } ?? []
     weights = weights.filter { (labs + overriddenLabs).contains($0.key) }
     if options.roster == nil, Self.rosterKeys.allSatisfy({ overrides[$0] == nil }) { self = withoutRoster }
@@ -24,14 +22,14 @@ extension GradeSettings {
   /// The text of the course's settings file; nil if it has no gradebook settings.
   static func text(in course: Checkout) throws -> String? {
     guard course.exists(CourseSettings.file) else { return nil }
-    let bytes = try course.bytes(of: CourseSettings.file)
-    return try GradeSettings(bytes, named: CourseSettings.file) == GradeSettings() ? nil : DecodedText(bytes).text
+    let text = try CourseSettings.text(of: course.url(CourseSettings.file))
+    return try GradeSettings(text, named: CourseSettings.file) == GradeSettings() ? nil : text
   }
 
   /// Reads the settings. Unknown keys are refused, because a misspelled one would change marks silently.
-  init(_ bytes: [UInt8], named name: String, over base: String? = nil) throws {
+  init(_ text: String, named name: String, over base: String? = nil) throws {
     do throws(Unreadable) {
-      let settings = try SettingsValue(parsing: base ?? "{}").applying(SettingsValue(parsing: DecodedText(bytes).text))
+      let settings = try SettingsValue(parsing: base ?? "{}").applying(SettingsValue(parsing: text))
       try settings.requireKnownKeys(CourseSettings.keys)
       try read(settings.withoutNulls)
     } catch {
@@ -52,7 +50,7 @@ extension GradeSettings {
   }
 
   private static func document(at path: String) -> SettingsValue? {
-    try? SettingsValue(parsing: DecodedText(Array(Data(contentsOf: URL(filePath: path)))).text)
+    try? SettingsValue(parsing: String(reading: URL(filePath: path)))
   }
 
   private mutating func read(_ settings: SettingsValue) throws(Unreadable) {
@@ -72,13 +70,21 @@ extension GradeSettings {
     }
     assignment = try settings["assignment"]?.text()
     sheet = try settings["sheet"]?.text()
-    encoding = try settings["encoding"]?.text().lowercased()
-    let encodings = DecodedText.legacyEncodings.map(\.key)
-    guard encoding.map(encodings.contains) != false else {
-      throw Unreadable(
-        "Unicode is detected automatically; \"encoding\" must be one of \(encodings.joined(separator: ", "))")
+    guard let name = try settings["encoding"]?.text().lowercased() else { return }
+    encoding = Self.encodings[name]
+    guard encoding != nil else {
+      let names = Self.encodings.keys.sorted().joined(separator: ", ")
+      throw Unreadable("Unicode needs no setting; \"encoding\" must be one of \(names)")
     }
   }
+
+  /// The legacy encodings by name. Foundation has no constants for some of them.
+  private static let encodings: [String: String.Encoding] = [
+    "windows-1250": .windowsCP1250, "windows-1251": .windowsCP1251, "windows-1252": .windowsCP1252,
+    "windows-1253": .windowsCP1253, "windows-1254": .windowsCP1254, "iso-8859-2": .isoLatin2, "macintosh": .macOSRoman,
+    "shift_jis": .shiftJIS, "ibm850": .init(rawValue: 0x8000_0410), "euc-kr": .init(rawValue: 0x8000_0422),
+    "gb18030": .init(rawValue: 0x8000_0632), "big5": .init(rawValue: 0x8000_0A03),
+  ]
 
   private mutating func readLateRule(_ rule: SettingsValue) throws(Unreadable) {
     try rule.requireKnownKeys(["percentPerDay", "atMost", "graceMinutes"])

@@ -1,4 +1,5 @@
 import Console
+import Foundation
 
 /// The private part of the settings file: lab weights, late penalties, and how to read the roster.
 ///
@@ -31,18 +32,20 @@ struct GradeSettings: Equatable {
   /// The assignment whose rows get the marks, if the roster has a row per student and assignment.
   var assignment: String?
   var sheet: String?
-  var encoding: String?
+  /// The encoding of the roster and `manual.csv`, if they are not Unicode.
+  var encoding: String.Encoding?
 
   var identityHeadings: [String] { idColumns + nameColumns }
 
-  /// The result of a submission, in percent.
-  func result(of grade: SubmissionGrade, daysLate: Int) -> Double {
+  /// The result of a submission, in percent, before the adjustment. The written answers are as late as the code.
+  func result(of grade: SubmissionGrade, with manual: ManualPoints = ManualPoints(), daysLate: Int) -> Double {
     let labs = grade.labs.filter(\.counts)
     let weight = labs.reduce(0) { $0 + (weights[$1.lesson] ?? 0) }
     let parts = labs.map { (weights[$0.lesson] ?? 0) * $0.exactPoints / Double(max(1, $0.of)) }
     let earned = weight > 0 ? parts.reduce(0, +) / weight : grade.exactPoints / Double(max(1, grade.of))
     let penalty = late.map { min($0.maxPercent, $0.percentPerDay * Double(daysLate)) } ?? 0
-    return earned * (100 - penalty)
+    guard let maxAnswers = manual.maxAnswers else { return earned * (100 - penalty) }
+    return (earned * Double(grade.of) + (manual.answers ?? 0)) * (100 - penalty) / (Double(grade.of) + maxAnswers)
   }
 
   /// The labs that have the weight 0.

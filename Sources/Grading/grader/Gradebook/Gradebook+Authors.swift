@@ -36,6 +36,18 @@ extension Gradebook {
     }
   }
 
+  /// Gradescope gives a resubmission a new ID, and its export lists only that one. So an unlisted submission has been
+  /// replaced if the export lists one from a later download.
+  static func droppingReplaced(from entries: [Entry]) -> [Entry] {
+    guard let last = lastListedArrival(among: entries) else { return entries }
+    return entries.filter { !$0.isUnlistedInGradescope || $0.author.received ?? 0 >= last }
+  }
+
+  static func lastListedArrival(among entries: [Entry]) -> Int? {
+    entries.filter { $0.author.student.hasPrefix("submission_") && !$0.students.isEmpty }.compactMap(\.author.received)
+      .max()
+  }
+
   /// Refuses a file name or a setting that could give one student the mark of another.
   func checkAuthors() throws {
     let unassigned = entries.filter { settings.submissions[$0.name] == nil }

@@ -3,7 +3,7 @@ import Console
 /// The reasons for which a gradebook must not be written.
 extension Gradebook {
   /// The largest group that is assumed to be a team. Larger ones are usually tutorials or sections.
-  private static let maxTeamSize = 6
+  static let maxTeamSize = 6
 
   /// Refuses a gradebook whose marks would depend on a guess.
   func check(missing: MissingWork) throws {
@@ -24,6 +24,7 @@ extension Gradebook {
         "no submission matches a student in \(roster.file.name). Check that it is the roster of this assignment, or"
           + " name its identity column in the settings: { \"columns\": { \"id\": \"HEADING\" } }")
     }
+    try checkGradescopeExport(roster)
     try checkTeams(in: roster)
     try checkLatenessSource()
     if settings.late != nil, let problem = latenessProblems.first { throw CommandError.usage(problem) }
@@ -40,6 +41,16 @@ extension Gradebook {
       guard let owner, let reason = entry.mismatch else { continue }
       throw CommandError.usage("the settings assign \(name.quoted) to \(owner.quoted): \(reason)")
     }
+  }
+
+  /// A Gradescope submission that arrived after all those in the export may replace any of them.
+  private func checkGradescopeExport(_ roster: Roster) throws {
+    guard let last = Self.lastListedArrival(among: entries),
+      let newer = entries.first(where: { $0.isUnlistedInGradescope && $0.author.received ?? 0 > last })
+    else { return }
+    throw CommandError.usage(
+      "\(roster.file.name) is older than \(newer.name), which may replace any student's attempt; export the scores"
+        + " again, or exclude it with \"submissions\": { \(newer.name.quoted): null } in the settings")
   }
 
   /// Refuses a detected group column that looks like a list of sections, where one submission would replace many.

@@ -14,12 +14,14 @@ struct Gradebook {
     var remarks: [String] = []
     /// The student's position on the roster.
     var studentIndex: Int?
-    /// Whether a penalty ignores the grace period, because the lateness is only known in days.
-    var lacksGrace = false
-    /// Whether Canvas's LATE marker was taken for one day, because the actual lateness is unknown.
-    var isLatenessAssumed = false
+    /// How to supply the lateness, if the result depends on it but it is not known. The result then assumes the least.
+    var latenessQuestion: String?
     var manual = ManualPoints()
+
+    var owner: Owner? { studentIndex.map(Owner.student) ?? grade.map { Owner($0.author) } }
   }
+
+  typealias Owner = ManualAssignment.Owner
 
   /// What the import file gets for a student on the roster.
   enum Outcome: Equatable {
@@ -45,15 +47,15 @@ struct Gradebook {
   let roster: Roster?
   let settings: GradeSettings
   let matcher: RosterMatcher?
-  private let rule: AttemptRule
-  private(set) var entries: [Entry]
+  let owners: ManualOwners
+  let rule: AttemptRule
+  let entries: [Entry]
   /// Nil if the folder has no `manual.csv`.
-  private(set) var manual: ManualAssignment?
+  let manual: ManualAssignment?
+  var history: EntryHistory
   private(set) var rows: [Row] = []
   /// One for each student on the roster.
   private(set) var outcomes: [Outcome] = []
-  /// The students who are penalized for one day because Canvas does not record how late they were.
-  private(set) var assumedOneDayLate: [String] = []
   /// A message for each student with a submission whose lateness cannot be read.
   private(set) var latenessProblems: [String] = []
   /// How an attempt was chosen for each student who has several.
@@ -69,7 +71,8 @@ struct Gradebook {
   ///   - rule: nil if the instructor chose none, in which case the latest attempt counts.
   init(
     _ grades: [SubmissionGrade], ungraded: [ReceivedSubmission] = [], counting rule: AttemptRule? = nil,
-    by settings: GradeSettings = GradeSettings(), of roster: Roster? = nil, manual file: ManualFile? = nil
+    by settings: GradeSettings = GradeSettings(), of roster: Roster? = nil, manual file: ManualFile? = nil,
+    records stored: [StudentRecord] = []
   ) {
     let roster = roster?.withTeams(from: file)
     self.roster = roster
@@ -80,19 +83,31 @@ struct Gradebook {
       grades.filter { $0.submission != SubmissionList.gradescopeMetadata }
       .map { Entry(name: $0.submission, author: $0.author, grade: $0) }
       + ungraded.map { Entry(name: $0.submission, author: $0.attempt, grade: nil) }
-    let identified = Self.identifyingAuthors(of: entries, in: roster)
-    self.entries = identified
-    matcher = roster.map { RosterMatcher($0, authors: identified.map(\.author)) }
+    var identified = Self.identifyingAuthors(of: entries, in: roster)
+    let matcher = roster.map { RosterMatcher($0, authors: identified.map(\.author)) }
     let matches = matcher?.matches(for: identified.map { ($0.name, $0.author) }, assigned: settings.submissions) ?? []
     for (index, match) in matches.enumerated() {
       let names = [identified[index].name, identified[index].author.student]
-      self.entries[index].match = match
-      self.entries[index].isNamedInSettings = names.contains(where: settings.submissions.keys.contains)
+      identified[index].match = match
+      identified[index].isNamedInSettings = names.contains(where: settings.submissions.keys.contains)
     }
-    self.entries = Self.separatingNamesakes(in: self.entries, expectsAttempts: rule != nil)
-    if let file { manual = ManualAssignment(file, entries: self.entries, matcher: matcher) }
+    self.matcher = matcher
+    self.entries = Self.separatingNamesakes(in: Self.droppingReplaced(from: identified), expectsAttempts: rule != nil)
+    let owners = ManualOwners(entries: self.entries, matcher: matcher)
+    self.owners = owners
+    manual = file.map { ManualAssignment($0, owners: owners, matcher: matcher) }
+    history = EntryHistory(stored, of: owners, manual: manual, roster: roster)
     if let roster, let matcher { addStudents(of: roster, matcher) }
     addUnmatched()
+  }
+
+  /// The records for `class.json`.
+  var storedRecords: [StudentRecord] {
+    students.compactMap { identifier, row in
+      guard var record = row.owner.flatMap({ history.records[$0] }), record != StudentRecord() else { return nil }
+      record.student = identifier
+      return record
+    } + history.others
   }
 
   private mutating func addStudents(of roster: Roster, _ matcher: RosterMatcher) {
@@ -109,15 +124,21 @@ struct Gradebook {
       case .ignored: break
       }
     }
+    let teamZero = roster.students.indices.filter { roster.mayBeInTeamZero($0) && entered(for: $0).team == nil }
+    for student in teamZero.contains(where: entriesByStudent.keys.contains) ? teamZero : [] {
+      reviewReasons[student] = "the team 0 may mean no team; enter 0 or none as the team in \(ManualFile.name)"
+    }
     for (index, student) in roster.students.enumerated() {
       let first = rows.count
       defer { for row in first..<rows.count { rows[row].studentIndex = index } }
       let points = manual?[.student(index)] ?? ManualPoints()
-      let arrangements = arrangements(of: index, for: entriesByStudent[index] ?? [])
+      let (arrangements, sender) = arrangements(of: index, for: entriesByStudent[index] ?? [])
       if let entries = entriesByStudent[index] {
         if case .unknown(let message) = arrangements.lateness { latenessProblems.append(message) }
-        outcomes.append(add(entries, of: student.displayName, arrangements, manual: points))
+        outcomes.append(
+          add(entries, of: .student(index), named: student.displayName, arrangements, latenessOf: .student(sender)))
       } else {
+        _ = history.update(.student(index), attempts: [], latenessOf: nil)
         let noResultReason = reviewReasons[index] ?? "nothing was submitted"
         rows.append(Row(student: student.displayName, noResultReason: noResultReason, manual: points))
         let hasPoints = (points.answers ?? 0) > 0 || (points.adjustment ?? 0) > 0
@@ -139,81 +160,55 @@ struct Gradebook {
     }
     for attempts in authors {
       let first = rows.count
-      let owner = ManualAssignment.Owner(attempts[0].author)
-      _ = add(
-        attempts, of: attempts[0].author.student, manual?.arrangements(of: owner) ?? Arrangements(),
-        manual: manual?[owner] ?? ManualPoints())
+      let owner = Owner(attempts[0].author)
+      let arrangements = manual?.arrangements(of: owner) ?? Arrangements()
+      _ = add(attempts, of: owner, named: attempts[0].author.student, arrangements, latenessOf: owner)
       guard roster != nil else { continue }
       for index in first..<rows.count { rows[index].remarks.append(attempts[0].mismatch ?? "excluded by the settings") }
     }
   }
 
   /// Adds the rows for the submissions of one student, and returns the student's outcome.
-  private mutating func add(_ entries: [Entry], of student: String, _ arrangements: Arrangements, manual: ManualPoints)
-    -> Outcome
-  {
-    let graded = entries.compactMap(\.grade).map(manual.releasing).sorted { $0.author.isBefore($1.author) }
-    let lateAttempts = graded.map(\.author).filter(\.isLate)
-    let attempts = graded.map { grade in
-      // If Canvas marks one attempt as late, the stated lateness applies only to it, and to a file that replaces it.
-      let isLate =
-        grade.author.isLate || lateAttempts.contains { !$0.hasSource(of: grade.author) && $0.isBefore(grade.author) }
-      return row(
-        grade, of: student, lateAttempts.isEmpty || isLate ? arrangements : Arrangements(), isLate: isLate,
-        manual: manual)
-    }
-    let choice = AttemptChoice(among: attempts, by: rule)
-    if attempts.count > 1 { choices.append((student, choice)) }
-    var selected = choice.selected
+  private mutating func add(
+    _ entries: [Entry], of owner: Owner, named student: String, _ arrangements: Arrangements, latenessOf sender: Owner
+  ) -> Outcome {
+    let points = manual?[owner] ?? ManualPoints()
+    let stored = entries.compactMap(\.grade).sorted { $0.author.isBefore($1.author) }
+    let ungraded = entries.first { $0.grade == nil }.map { "\($0.name) is not graded yet" }
+    let counting = ungraded != nil ? nil : rule == .latest ? stored.possiblyLatest : stored
+    let unconfirmed = history.update(owner, attempts: counting, latenessOf: settings.late == nil ? nil : sender)
+
+    let graded = unconfirmed.isEmpty ? stored.map(points.releasing) : stored
+    let choice = AttemptChoice(
+      among: graded.map { row($0, among: graded, of: student, arrangements, points) }, by: rule)
+    if graded.count > 1 { choices.append((student, choice)) }
+    let best = choice.selected.max { ($0.result ?? -1) <= ($1.result ?? -1) }
     // An attempt without a conclusive grade might be the one that counts.
     let inconclusive = rule == .latest ? choice.conflict : graded.first(where: \.isInconclusive)?.reviewReason
-    let ungraded = entries.first { $0.grade == nil }.map { "\($0.name) is not graded yet" }
-    let isPending = manual.isPending && selected.contains { $0.result != nil }
-    let pending = isPending ? "the answers have no points in \(ManualFile.name)" : nil
-    if let reason = ungraded ?? inconclusive ?? pending {
-      for index in selected.indices where selected[index].result != nil {
-        selected[index].result = nil
-        selected[index].noResultReason = reason
-        selected[index].remarks.append(reason)
-      }
-      rows += selected.isEmpty ? [Row(student: student, noResultReason: reason, manual: manual)] : selected
-      return .review(reason)
-    }
-    rows += selected
-    guard let result = selected.compactMap(\.result).max() else {
-      return .review(selected[0].grade?.reviewReason ?? "")
-    }
-    if settings.late != nil, selected.contains(where: \.isLatenessAssumed),
-      roster == nil || !entries[0].students.isEmpty
-    {
-      assumedOneDayLate.append(student + (arrangements.extensionDays == nil ? "" : ", whose extension covers that day"))
-    }
-    return .mark(result)
-  }
+    let pending = points.isPending && best?.result != nil ? "the answers have no points in \(ManualFile.name)" : nil
+    let reasons =
+      ungraded.map { [$0] }
+      ?? [inconclusive ?? best?.grade?.reviewReason, pending, best?.latenessQuestion].compactMap(\.self) + unconfirmed
+    let reason = reasons.joined(separator: ". Also, ")
 
-  private func row(
-    _ grade: SubmissionGrade, of student: String, _ arrangements: Arrangements, isLate: Bool, manual: ManualPoints
-  ) -> Row {
-    let lateness = arrangements.lateness
-    let grace = settings.late?.graceMinutes ?? 0
-    let overdue = lateness.days(graceMinutes: grace) ?? (isLate ? 1 : 0)
-    let days = max(0, overdue - (arrangements.extensionDays ?? 0))
-    let daysWithoutGrace = lateness.days(graceMinutes: 0) ?? 0
-    let lateRemark = days == 1 ? "late" : "\(days) days late"
-    let remarks = [
-      days == 0 ? nil : lateRemark,
-      daysWithoutGrace > overdue ? "the grace period was applied" : nil,
-      days < overdue ? arrangements.extensionDays.map { "an extension of \(counted($0, "day")) was applied" } : nil,
-    ]
-    let result = manual.adjusting(settings.result(of: grade, with: manual, daysLate: days))
-    return Row(
-      student: student, grade: grade, result: grade.reviewReason == nil ? result : nil, daysLate: days,
-      remarks: remarks.compactMap(\.self), lacksGrace: grace > 0 && days > 0 && !lateness.isExact,
-      isLatenessAssumed: isLate && lateness == .blank, manual: manual)
+    let selected = choice.selected.isEmpty ? [Row(student: student, manual: points)] : choice.selected
+    for var row in selected {
+      if let reason = reasons.isEmpty ? row.latenessQuestion ?? row.grade?.reviewReason : reason {
+        if row.result != nil { row.remarks.append(reason) }
+        row.result = nil
+        row.noResultReason = reason
+      }
+      rows.append(row)
+    }
+    guard reasons.isEmpty, let result = best?.result else { return .review(reason) }
+    return .mark(result)
   }
 }
 
 extension [Gradebook.Row] {
+  /// Whether a submission counts for some students, but none of them has a mark.
+  var areHeld: Bool { !isEmpty && allSatisfy { $0.result == nil } }
+
   /// Whether one page can explain the marks of all these teammates without revealing anything about one of them.
   var haveSameFeedback: Bool { allSatisfy { $0.result == self[0].result && $0.manual == self[0].manual } }
 }
@@ -224,4 +219,6 @@ extension Gradebook.Entry {
 
   /// Why the submission matches nobody; nil if it matches, or the settings exclude it.
   var mismatch: String? { if case .unmatched(let reason, _) = match { reason } else { nil } }
+
+  var isUnlistedInGradescope: Bool { mismatch == RosterMatcher.notInGradescope }
 }

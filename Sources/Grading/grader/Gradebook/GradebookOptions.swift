@@ -17,6 +17,8 @@ struct GradebookOptions: Codable, Equatable, Sendable {
   var points: Double?
   /// The text that `Labs/settings.json` had when the folder was created, if it had any gradebook settings.
   var courseSettings: String?
+  /// What the folder remembers about its students.
+  var students: [StudentRecord]?
 
   init() {}
 

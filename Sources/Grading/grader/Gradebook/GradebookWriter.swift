@@ -11,6 +11,8 @@ struct GradebookWriter {
   private let roster: Roster?
   /// The rosters that these folders were last written with, if they differ, each with the path of its copy.
   private var previousRosters: [(roster: Roster, path: String)] = []
+  /// What these folders remember about their students, including the entries made since their last command.
+  private(set) var records: [StudentRecord] = []
   private let questions: [Int: WrittenQuestions]
   private let reports: GradeReports
   /// The folders that are merged into this one.
@@ -28,16 +30,33 @@ struct GradebookWriter {
     questions = Dictionary(uniqueKeysWithValues: labs.map { ($0.number, WrittenQuestions(of: $0, in: course)) })
     func read(_ path: String) throws -> Roster {
       try Roster(
-        RosterFile(candidate: URL(filePath: path), settings: settings), settings: settings, points: options.points)
+        RosterFile(at: URL(filePath: path), settings: settings), settings: settings, points: options.points)
     }
     roster = try options.roster.map(read)
-    guard let current = options.roster else { return }
-    for path in try ([reports] + parts).compactMap({ try $0.rosterCopy() })
-    where !FileManager.default.contentsEqual(atPath: path, andPath: current) {
-      // The settings may have changed together with the roster, and then describe only the new one.
-      guard let previous = try? read(path) else { continue }
-      previousRosters.append((previous, path))
+    for folder in [reports] + parts {
+      var lastRoster = roster
+      if let current = options.roster, let path = try folder.rosterCopy(),
+        !FileManager.default.contentsEqual(atPath: path, andPath: current)
+      {
+        // The settings may have changed together with the roster, and then describe only the new one.
+        lastRoster = try? read(path)
+        if let lastRoster { previousRosters.append((lastRoster, path)) }
+      }
+      records += try records(in: folder, with: lastRoster ?? roster)
     }
+  }
+
+  /// What was entered since a folder's last command belongs to the attempts that the instructor saw there.
+  private func records(in folder: GradeReports, with roster: Roster?) throws -> [StudentRecord] {
+    let stored = try folder.readGradebookOptions()
+    guard let manual = try folder.readManualFile(encoding: settings.encoding), !folder.gradeFiles.isEmpty else {
+      return stored?.students ?? []
+    }
+    return try Gradebook(
+      folder.readAbridgedGrades(), ungraded: folder.readUngraded(counting: options.rule),
+      counting: stored == nil ? options.attempts : stored?.attempts, by: settings, of: roster, manual: manual,
+      records: stored?.students ?? []
+    ).storedRecords
   }
 
   /// The students on the roster or, without one, those who have these grades.
@@ -55,7 +74,8 @@ struct GradebookWriter {
   ) throws -> Gradebook {
     let ungraded = received.latestOfEach.filter { !$0.isGraded(among: grades, counting: options.rule) }
     let gradebook = Gradebook(
-      grades, ungraded: ungraded, counting: options.attempts, by: settings, of: roster, manual: try manualFile())
+      grades, ungraded: ungraded, counting: options.attempts, by: settings, of: roster, manual: try manualFile(),
+      records: records)
     do {
       if !isShard || roster != nil { try gradebook.check(missing: options.missing ?? .keep) }
       for (previous, path) in previousRosters { try gradebook.requireColumns(of: previous, at: path) }
@@ -82,10 +102,12 @@ struct GradebookWriter {
       try reports.writeManualFile(Array(ManualTemplate(gradebook: gradebook).text.utf8))
     }
     try reports.writeOverview(gradebook, questions: questions)
-    try reports.write(options)
-    guard let roster else { return RosterReport(gradebook: gradebook) }
-    let file = ImportFile(roster, outcomes: gradebook.outcomes, missing: options.missing ?? .keep)
-    return RosterReport(gradebook: gradebook, written: (try reports.write(file), file))
+    var gradebook = gradebook
+    let file = roster.map { ImportFile($0, of: &gradebook, missing: options.missing ?? .keep) }
+    var stored = options
+    stored.students = gradebook.storedRecords
+    try reports.write(stored)
+    return RosterReport(gradebook: gradebook, written: try file.map { (try reports.write($0), $0) })
   }
 
   /// Writes the gradebook, and prints the summary and the report. In JSON format, the report goes to standard error.
@@ -93,8 +115,7 @@ struct GradebookWriter {
     let report = try [write(gradebook).text, FeedbackReport(gradebook: gradebook, folder: reports.output).text]
       .filter { !$0.isEmpty }.joined(separator: "\n\n")
     let summary = GradeSummary(terminal: context.terminal).text(of: gradebook.grades)
-    let maxima = LabMaxima(of: gradebook.grades).text
-    let text = [summary, maxima, report].filter { !$0.isEmpty }.joined(separator: "\n\n")
+    let text = [summary, gradebook.grades.olderTestsNotice, report].filter { !$0.isEmpty }.joined(separator: "\n\n")
     try context.show(format, text: text, document: format == .json ? gradebook.grades.map(reports.unabridged) : [])
     if format == .json, !report.isEmpty { context.terminal.printStatus(report) }
   }

@@ -8,7 +8,8 @@ enum MissingWork: String, CaseIterable, Codable {
   case zero
 }
 
-/// The roster with the marks filled in, for the learning system to import.
+/// The students and their marks for this assignment, for the learning system to import. An importer treats every cell
+/// as a change, so whatever else the roster has is left out.
 struct ImportFile {
   private(set) var table: ValueTable
   private(set) var markCount = 0
@@ -20,10 +21,14 @@ struct ImportFile {
   private(set) var toReview: [String] = []
   /// The cells that already contained a different mark.
   private(set) var replaced: [String] = []
+  /// The cells that were changed in the learning system after the grader had written them.
+  private(set) var kept: [String] = []
 
   private let roster: Roster
+  private var writtenRows: Set<Int> = []
 
-  init(_ roster: Roster, outcomes: [Gradebook.Outcome], missing policy: MissingWork) {
+  /// Adds the marks that it writes to the gradebook's records.
+  init(_ roster: Roster, of gradebook: inout Gradebook, missing policy: MissingWork) {
     self.roster = roster
     table = roster.file.table
     let result = roster.result
@@ -31,12 +36,21 @@ struct ImportFile {
     if let row = roster.columns.pointsRow, (table.rows[row][result.index].number ?? 0) <= 0 {
       table.rows[row][result.index] = result.maxPoints.compact
     }
-    for (student, outcome) in zip(roster.students, outcomes) { fill(student, outcome, policy) }
+    for (index, outcome) in gradebook.outcomes.enumerated() {
+      fill(roster.students[index], outcome, policy, &gradebook.history.records[.student(index), default: .init()].marks)
+    }
+    leaveOutUnwrittenMarks()
+    let columns = roster.importedColumns
+    table.rows = table.rows.map { row in columns.map { row[$0] } }
     escapeFormulas()
-    if roster.columns.layout == .canvas { adaptToCanvas() }
+    // Canvas accepts only commas and semicolons.
+    if roster.columns.layout == .canvas, table.separator != ";" { table.separator = "," }
   }
 
-  private mutating func fill(_ student: Roster.Student, _ outcome: Gradebook.Outcome, _ policy: MissingWork) {
+  /// - Parameter known: see `StudentRecord.marks`.
+  private mutating func fill(
+    _ student: Roster.Student, _ outcome: Gradebook.Outcome, _ policy: MissingWork, _ known: inout [Double]
+  ) {
     let name = student.displayName
     let existing = student.rows.map { roster.cell($0, roster.result.index) }.first { !$0.isEmpty && $0 != "-" }
     switch outcome {
@@ -52,7 +66,19 @@ struct ImportFile {
           "\(name): earned \(mark), but \(roster.lines(student.rows)) have different marks, and may be for different"
             + " assignments; keep one row")
       }
-      if let existing, existing.number != mark.number { replaced.append("\(name): \(existing.quoted) is now \(mark)") }
+      let points = mark.number ?? 0
+      if roster.columns.layout == .moodle, points > roster.result.maxPoints {
+        return toReview.append(
+          "\(name): earned \(mark), but Moodle ignores a grade above the maximum; lower the adjustment")
+      }
+      if let existing, existing.number != points {
+        guard !wasGivenElsewhere(existing, insteadOf: points, known) else {
+          return kept.append("\(name): \(existing.quoted), although the submission earned \(mark)")
+        }
+        replaced.append("\(name): \(existing.quoted) is now \(mark)")
+        if let old = existing.number, !known.contains(old) { known.append(old) }
+      }
+      known = known.filter { $0 != points } + [points]
       write(mark, for: student)
       markCount += 1
     case .missing:
@@ -67,8 +93,29 @@ struct ImportFile {
     }
   }
 
+  /// A new mark replaces a lower cell, which the learning system's late policy may have made of the previous mark.
+  /// Gradescope's cells are its own autograder's.
+  private func wasGivenElsewhere(_ cell: String, insteadOf mark: Double, _ known: [Double]) -> Bool {
+    guard let highest = known.max(), roster.columns.layout != .gradescope else { return false }
+    guard let points = cell.number else { return true }
+    return !known.contains(points) && (mark == known.last || points > highest.rounded(.up))
+  }
+
   private mutating func write(_ mark: String, for student: Roster.Student) {
     for row in student.rows { table.rows[row][roster.result.index] = mark }
+    writtenRows.formUnion(student.rows)
+  }
+
+  /// Such a cell is as old as the export, and would undo a later change. Canvas imports even an empty cell, whereas
+  /// Moodle's worksheet skips it. The instructor's own list stays complete.
+  private mutating func leaveOutUnwrittenMarks() {
+    let layout = roster.columns.layout
+    let others = table.rows.indices.filter { $0 != 0 && $0 != roster.columns.pointsRow && !writtenRows.contains($0) }
+    if layout == .moodle {
+      for row in others { table.rows[row][roster.result.index] = "" }
+    } else if [.canvas, .brightspace].contains(layout) || ResultHeading(roster.result.heading).isFromGradebook {
+      for row in others.reversed() { table.rows.remove(at: row) }
+    }
   }
 
   /// Students choose their names and online texts, and the instructor may open this file in a spreadsheet.
@@ -81,16 +128,5 @@ struct ImportFile {
         return isHarmless ? cell : "'" + cell
       }
     }
-  }
-
-  /// Canvas accepts only commas and semicolons as separators, and treats every unknown column as a new assignment.
-  private mutating func adaptToCanvas() {
-    if table.separator != ";" { table.separator = "," }
-    let headings = roster.file.headings
-    let added = headings.indices.filter { column in
-      let isInput = column == roster.columns.group || roster.columns.lateness.contains(column)
-      return isInput && headings[column].canvasAssignment == nil && headings[column].key != "section"
-    }
-    table.rows = table.rows.map { row in row.indices.filter { !added.contains($0) }.map { row[$0] } }
   }
 }

@@ -28,24 +28,16 @@ extension LabGrade {
   /// The gap that the lab's own results reveal. A lab without a conclusive result is listed for review anyway.
   var gap: MarkGap? {
     if let compilerOutput { return compileGap(compilerOutput) }
-    guard let shown, !isInconclusive else { return nil }
-    let graded = Int((100 * exactPoints / Double(max(1, of))).rounded())
+    guard let shown, rubric != nil, !isInconclusive else { return nil }
+    let graded = points
     guard let mark = shown.result.mark else {
       guard graded < 100, let difference = rubricDifference(from: shown) else { return nil }
       return MarkGap(text: "packed with \(difference)", group: "came from a repository with \(difference)")
     }
     guard mark != graded else { return nil }
     let marks = "`lab submit` showed \(mark), but the grader gives \(graded)"
-    // Without a rubric there is no public mark, so the public tests are compared instead.
-    let publicPointsAgree =
-      rubric == nil && shown.rubric == nil && state == .graded && tests(differingFrom: shown).isEmpty
-    let failsHiddenTest = tests.contains { $0.traits.contains(.hidden) && !$0.passed }
-    if publicMark == mark || publicPointsAgree && failsHiddenTest {
+    if publicMark == mark {
       return MarkGap(text: "\(marks), because of hidden tests", group: "lost or gained points in hidden tests")
-    }
-    if publicPointsAgree, !tests.contains(where: \.isReported) {
-      return MarkGap(
-        text: "\(marks) %, without the component tests", group: "showed points that include the component tests")
     }
     guard let cause = cause(ofGapFrom: shown) else {
       return MarkGap(text: "\(marks), for an unknown cause\(details(ofGapFrom: shown))")
@@ -113,9 +105,7 @@ extension LabGrade {
 
   /// Students never receive the weights of hidden tests, so only those of the public tests are compared.
   private func rubricDifference(from shown: ShownMark) -> String? {
-    guard let rubric, let theirs = shown.rubric else {
-      return (rubric == nil) == (shown.rubric == nil) ? nil : "another rubric (only one side had any)"
-    }
+    guard let rubric, let theirs = shown.rubric else { return "another rubric (the student had none)" }
     let publicTests = tests.filter { !$0.traits.contains(.hidden) }.map(\.test)
     let differences = theirs.differences(from: rubric, for: publicTests, inLab: lesson)
     return differences.isEmpty ? nil : "another rubric (\(differences.joined(separator: "; ")))"

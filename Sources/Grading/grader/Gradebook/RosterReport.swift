@@ -7,7 +7,7 @@ struct RosterReport {
   var written: (path: String, file: ImportFile)?
 
   var text: String {
-    paragraphs([unweightedLabs, releasedLabs, details] + AttemptReport(gradebook: gradebook).lists.map(list))
+    paragraphs([unweightedLabs, details] + AttemptReport(gradebook: gradebook).lists.map(list))
   }
 
   private var unweightedLabs: String {
@@ -18,33 +18,12 @@ struct RosterReport {
     return list("Graded, but not counted because the settings give them no weight", labs.map(\.name))
   }
 
-  /// The adjustment may have been entered for another reason, so its effect is reported.
-  private var releasedLabs: String {
-    let held = Set(gradebook.entries.filter { $0.grade?.labs.contains(where: \.isHeld) == true }.map(\.name))
-    let rows = gradebook.rows.filter { $0.result != nil && held.contains($0.grade?.submission ?? "") }
-    return list(
-      "Held for review, and now counted as 0 plus the adjustment; remove that if you grade a correction",
-      rows.map { "\($0.student): \($0.manual.adjustmentText ?? "")" })
-  }
-
-  private var withoutGrace: String {
-    list(
-      "The grace period could not be applied, because only whole days or Canvas's LATE marker are known; use a"
-        + " column \"minutes late\" in \(ManualFile.name)",
-      gradebook.rows.filter { $0.lacksGrace && $0.result != nil }.map(\.student))
-  }
-
   private var details: String {
-    let assumed = list(
-      "Marked LATE by Canvas and counted as 1 day late; \"days late\" in \(ManualFile.name) overrides this",
-      gradebook.assumedOneDayLate)
     guard let roster = gradebook.roster else {
-      let ungraded = gradebook.rows.filter { $0.result == nil }.map {
-        "\($0.student): \($0.grade?.reviewReason ?? $0.noResultReason)"
-      }
+      let ungraded = gradebook.rows.filter { $0.result == nil }.map { "\($0.student): \($0.noResultReason)" }
       let skipped =
         gradebook.lacksLatenessData ? "The late rule was not applied; it needs a --roster with lateness." : ""
-      return paragraphs([list("No result; review these", ungraded), skipped, assumed, withoutGrace])
+      return paragraphs([list("No result; review these", ungraded), skipped])
     }
     let unmatched = gradebook.entries.compactMap { entry in entry.mismatch.map { "\(entry.name): \($0)" } }
     let teams = gradebook.teamsWithoutMembers.map(\.name)
@@ -53,7 +32,7 @@ struct RosterReport {
         summary(of: roster), list("Unmatched submissions, for which no mark was written", unmatched),
         unmatched.isEmpty ? "" : #"To assign a submission, add "submissions": { "NAME": "ID" } to the settings."#,
         list("Possibly team submissions, matched to one student only; enter the teams in \(ManualFile.name)", teams),
-        list("Marks that come from a teammate's submission", sharedMarks(in: roster)), assumed, withoutGrace,
+        list("Marks that come from a teammate's submission", sharedMarks(in: roster)),
       ] + (written.map { contents(of: $0.file, at: $0.path) } ?? []))
   }
 
@@ -110,6 +89,7 @@ struct RosterReport {
   private func contents(of file: ImportFile, at path: String) -> [String] {
     [
       list("No mark written; review these", file.toReview), list("Existing marks that were replaced", file.replaced),
+      list("Changed since the grader wrote them, and kept; to replace one, clear it in the roster", file.kept),
       list("No submission; cell left unchanged", file.missing), list("No submission; given 0", file.zeros),
       "Wrote \(counted(file.markCount + file.zeros.count, "mark")) to \(path).",
     ]

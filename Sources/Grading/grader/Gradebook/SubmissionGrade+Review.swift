@@ -4,8 +4,11 @@ extension SubmissionGrade {
     let labs = labs.filter(\.counts)
     if let lab = labs.first(where: { $0.isInconclusive && !$0.isHeld }) { return "\(lab.name): \(lab.outcome)" }
     if let lab = labs.first(where: \.isHeld) {
-      return "\(lab.name) does not compile here, but may have for the student; grade a corrected archive, or enter an"
-        + " adjustment in \(ManualFile.name) (0 confirms the zero)"
+      // The labs of earlier versions may use names that have been removed.
+      let isOlder = submissionVersion.map { $0.rawValue < 6 } == true
+      let remedy = isOlder ? "it is from an older course, so grade it with version 6" : "grade a corrected archive"
+      return "\(lab.name) does not compile, which the student may not have seen; \(remedy), or enter an adjustment in"
+        + " \(ManualFile.name) (0 confirms the zero)"
     }
     guard !labs.isEmpty, labs.allSatisfy({ $0.state == .missing }) else { return nil }
     return (["no lab files were found"] + remarks.prefix(1)).joined(separator: ": ")

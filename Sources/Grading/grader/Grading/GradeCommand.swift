@@ -4,7 +4,7 @@ import Foundation
 
 /// `lab grade`: builds and tests submissions, and writes their grades.
 struct GradeCommand {
-  let options: GradeOptions
+  var options: GradeOptions
   let context: Context
 
   private var terminal: Terminal { context.terminal }
@@ -14,7 +14,8 @@ struct GradeCommand {
     let interrupts = Interrupts.block()
     defer { interrupts.unblock() }
     do {
-      try grade()
+      var command = self
+      try command.grade()
       return true
     } catch is Interrupted {
       terminal.printStatus("lab: interrupted; rerun the command to resume")
@@ -22,22 +23,24 @@ struct GradeCommand {
     }
   }
 
-  private func grade() throws {
+  private mutating func grade() throws {
     let reports = GradeReports(in: URL(filePath: options.output))
     let stored = try reports.readPlan().flatMap { reports.gradeFiles.isEmpty ? nil : $0 }
     try stored?.requireCurrentTests(in: options.output)
-    var options = options
+    let earlier = reports.readAbridgedGrades()
+    if let stored { options.inherit(from: stored, visibility: earlier.first?.visibility) }
+    let given = options.gradebook
     options.gradebook = try options.gradebook.inheriting(from: reports, on: terminal)
     try options.gradebook.useCourseSettings(
       isNewFolder: stored == nil || reports.readGradebookOptions() == nil, in: context)
+    let choice = RubricChoice(given: given, inherited: options.gradebook, in: context)
+    options.rubric = try stored.flatMap(choice.rubric) ?? choice.rubric(for: options.labs)
     let writer = try GradebookWriter(options.gradebook, labs: options.labs, reports: reports, course: context.checkout)
     let scratch = FileManager.default.temporaryDirectory.appending(path: "downloads-\(UUID().uuidString)")
     defer { try? FileManager.default.removeItem(at: scratch) }
     let ungraded = try reports.readUngraded(counting: options.gradebook.rule)
-    let earlier = reports.readAbridgedGrades()
     let listed = try listSubmissions(options.gradebook, of: writer.studentNames(with: earlier), unpackingInto: scratch)
     let all = recordingArrival(of: listed, resuming: ungraded)
-    options.rubric = try rubric(with: options.gradebook, for: stored, of: all)
     let entries = options.shard?.part(of: all) ?? all
     try requireSolutions()
     let course = try CourseCopy(of: context.checkout, for: options.labs)
@@ -63,6 +66,8 @@ struct GradeCommand {
     warnAboutCompiler(of: plan)
     try reports.write(plan)
     try reports.write(received)
+    // Grading can replace the attempts that the entries were made for.
+    try reports.write(writer.records)
     // With few submissions and many shards, some shards are empty.
     guard !entries.isEmpty else { return try finish(after: 0, writer, reports) }
 
@@ -98,19 +103,6 @@ struct GradeCommand {
       entry.attempt.received = ungraded.first { $0.submission == entry.name }?.attempt.received ?? now
       return entry
     }
-  }
-
-  private func rubric(with gradebook: GradebookOptions, for plan: GradingPlan?, of entries: [SubmissionList.Entry])
-    throws
-    -> Rubric?
-  {
-    func origins() -> [SubmissionOrigin?] { entries.map { try? submission(for: $0).origin } }
-
-    let choice = RubricChoice(given: options.gradebook, inherited: gradebook, in: context)
-    let rubric =
-      if let plan { try choice.rubric(for: plan) } else { try choice.rubric(for: options.labs, origins: origins) }
-    guard rubric?.onlyUnforgeable == true, options.countsParts else { return rubric }
-    throw CommandError.usage("--parts counts the component tests, but the rubric sets \"onlyUnforgeable\"")
   }
 
   private func submission(for entry: SubmissionList.Entry) throws -> Submission {

@@ -26,7 +26,7 @@ struct GradingPlan: Codable, Equatable {
   let course: String
   /// The tools that build and test the submissions.
   let tools: Tools
-  /// Without a rubric, a lab earns the points of the tests that pass without reaching an open hole.
+  /// Nil in a folder that a version before 7 graded without one.
   var rubric: Rubric?
   /// Where the folder was graded. Plans that differ only in this give the same results.
   var revision: CourseRevision?
@@ -57,13 +57,15 @@ struct GradingPlan: Codable, Equatable {
 extension GradingPlan {
   static let file = "plan.json"
 
+  static func randomSeedBase() -> UInt64 { .random(in: 1_000_000..<1_000_000_000_000) }
+
   /// Creates the plan for these options. If the folder already has a plan, the two must be equal.
   init(for options: GradeOptions, course: String, tools: Tools, stored: GradingPlan?) throws {
     testsVersion = .current
     labs = options.labs.map(\.number)
     isCumulative = options.isCumulative
     rubric = options.rubric
-    countsParts = rubric.map { !$0.onlyUnforgeable } ?? options.countsParts
+    countsParts = !options.rubric.onlyUnforgeable
     seeds = options.seeds
     hasOwnSeeds = options.hasOwnSeeds
     // A higher --time-limit only lets submissions finish that have no mark yet, so the stored grades remain valid.
@@ -72,12 +74,12 @@ extension GradingPlan {
     self.limits = limits
     self.course = course
     self.tools = tools
-    seedBase = options.seedBase ?? stored?.seedBase ?? UInt64.random(in: 1_000_000..<1_000_000_000_000)
+    seedBase = options.seedBase ?? stored?.seedBase ?? Self.randomSeedBase()
     revision = stored?.revision
     guard let stored, let difference = stored.difference(from: self) else { return }
     let problem =
       "\(options.output) contains grades that were produced with a different \(difference) (see its \(Self.file))"
-    guard stored.course == course else {
+    guard stored.course == course || stored.labs != labs else {
       throw CommandError.usage(
         "\(problem).\(stored.revisionNote)\n\(stored.adviceForOtherTests)\nIf you removed a faulty test, restore it and"
           + " give it 0 in the rubric.")
@@ -97,11 +99,10 @@ extension GradingPlan {
   func difference(from other: GradingPlan) -> String? {
     let parts: [(name: String, isEqual: Bool)] = [
       ("version of the course (\(other.testsVersion), not \(testsVersion))", testsVersion == other.testsVersion),
-      ("version of the course", course == other.course), ("compiler", tools.compiler == other.tools.compiler),
-      ("rubric", agrees(with: other.rubric)), ("sandbox", tools.sandbox == other.tools.sandbox),
-      ("--labs", labs == other.labs),
-      ("--seeds", seeds == other.seeds), ("--seed-base", seedBase == other.seedBase),
-      ("--own-seeds", hasOwnSeeds == other.hasOwnSeeds), ("--parts", countsParts == other.countsParts),
+      ("--labs", labs == other.labs), ("version of the course", course == other.course),
+      ("compiler", tools.compiler == other.tools.compiler), ("sandbox", tools.sandbox == other.tools.sandbox),
+      ("rubric", agrees(with: other.rubric) && countsParts == other.countsParts), ("--seeds", seeds == other.seeds),
+      ("--seed-base", seedBase == other.seedBase), ("--own-seeds", hasOwnSeeds == other.hasOwnSeeds),
       ("--cumulative", isCumulative == other.isCumulative), ("--time-limit", limits.seconds == other.limits.seconds),
       ("--memory-limit", limits.mebibytes == other.limits.mebibytes), ("set of limits", limits == other.limits),
     ]
@@ -127,7 +128,7 @@ extension GradingPlan {
   func digest(of submission: Submission) throws -> String {
     // Other weights need no new test run, so a folder that was marked again keeps its results.
     var plan = withoutRevision
-    plan.rubric = rubric.map { _ in Rubric() }
+    plan.rubric = Rubric()
     return SHA256.hexadecimal(of: Array((submission.digest + (try plan.json())).utf8))
   }
 }

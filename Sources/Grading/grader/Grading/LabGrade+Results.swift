@@ -24,7 +24,7 @@ extension LabGrade {
       tests = zip(tests, reference.all).map { test, reference in
         guard var result = outcome.results.first(where: { $0.test == test.test }) else { return test }
         // A rubric marks behavior, so reaching a placeholder is not a failure in itself.
-        if plan.rubric != nil { result.failures.removeAll(where: \.isUnjudged) }
+        result.failures.removeAll(where: \.isUnjudged)
         return TestGrade(test, result, reference, target)
       }
       // A remark may contain text from the submission's process, which can read the hidden tests that it runs.
@@ -32,17 +32,17 @@ extension LabGrade {
       if tests.contains(where: { $0.rule == TestResult.interfaceRule }) {
         remarks.append("the hidden component tests do not compile with these files, so they count as failed")
       }
-      remarks += Self.remarks(on: visible) + (plan.rubric == nil ? Self.remarks(on: tests) : [])
+      remarks += Self.remarks(on: visible)
     }
     self.init(
       lesson: target.lesson.number, title: target.lesson.title, stack: target.stack, state: state, tests: tests,
       remarks: remarks, seconds: seconds)
   }
 
-  /// The grade of a lab for which no files were submitted.
-  init(missing target: GradingTarget, reference: ReferenceResults) {
+  /// The grade of a lab that was not built.
+  init(_ target: GradingTarget, _ state: State, reference: ReferenceResults) {
     self.init(
-      lesson: target.lesson.number, title: target.lesson.title, stack: target.stack, state: .missing,
+      lesson: target.lesson.number, title: target.lesson.title, stack: target.stack, state: state,
       tests: TestGrade.notRun(reference))
   }
 
@@ -64,11 +64,6 @@ extension LabGrade {
     let counts = terminations.sorted { $0.key < $1.key }.map { "\(counted($1.count, "test")): \($0)" }
     let nondeterministic = results.count { $0.properties.contains("Determinism") }
     return counts + (nondeterministic == 0 ? [] : ["not deterministic in \(counted(nondeterministic, "test"))"])
-  }
-
-  private static func remarks(on tests: [TestGrade]) -> [String] {
-    let reported = tests.filter(\.isReported).reduce(0) { $0 + $1.points }
-    return reported == 0 ? [] : ["\(counted(reported, "point")) from self-reported results, which can be forged"]
   }
 }
 

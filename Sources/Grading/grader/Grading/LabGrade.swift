@@ -38,7 +38,7 @@ struct LabGrade: Codable, Equatable {
   var testsVersion = CourseVersion.current
   /// The maximum of the other grades in the folder, if this one comes from older tests than they do.
   var scaledTo: Int?
-  /// With a rubric, the lab's points are its mark out of 100.
+  /// The lab's points are its mark out of 100. Before version 7, a grade could have no rubric, and a sum of points.
   var rubric: Rubric?
   /// The numbers of the holes whose placeholders are still in the files. They explain the mark, but do not affect it.
   var openHoles: [String] = []
@@ -50,18 +50,17 @@ struct LabGrade: Codable, Equatable {
   var ownLabs: [Int] = []
   /// Nil unless the archive records what `lab submit` showed.
   var shown: ShownMark?
-  /// Whether it does not compile, but gets no mark before a review, because it may have compiled for the student.
+  /// Whether it does not compile, but gets no mark before a review, because the student may not know that.
   var isHeld = false
 
   /// What replaces the tests in an abridged grade.
   var storedTotals: LabTotals?
 
-  /// The factor from the points of its tests to those of the lab.
-  var scale: Double { Double(of) / Double(max(1, tests.reduce(0) { $0 + $1.of })) }
   /// Scaled points are rounded for display, but not for the mark.
   var exactPoints: Double {
     if let storedTotals { return storedTotals.exactPoints }
-    return mark.map { Double($0.value) } ?? Double(tests.reduce(0) { $0 + $1.points }) * scale
+    let sum = Subtotal(tests)
+    return mark.map { Double($0.value) } ?? Double(sum.points) * (Double(of) / Double(max(1, sum.of)))
   }
   var points: Int { Int(exactPoints.rounded()) }
   var of: Int {

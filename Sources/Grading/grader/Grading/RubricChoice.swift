@@ -15,41 +15,28 @@ struct RubricChoice {
     self.context = context
   }
 
-  /// The rubric for a folder that has grades. Whatever the file omits stays as it is in the plan.
+  /// The rubric for a folder that has grades. Whatever the file omits stays as it is in the plan. A folder that an
+  /// earlier version graded without a rubric keeps its points.
   func rubric(for plan: GradingPlan) throws -> Rubric? {
-    let requested = try rubric(for: plan.lessons, over: CourseSettings(rubric: plan.rubric))
+    guard let stored = plan.rubric else {
+      guard isRequested, let file, let value = try? SettingsValue(parsing: CourseSettings.text(of: file))["rubric"],
+        !value.isNull
+      else { return nil }
+      throw CommandError.usage("these grades were made without a rubric; to apply one, grade into a new folder")
+    }
+    let requested = try rubric(for: plan.lessons, over: CourseSettings(rubric: stored))
     if isRequested, !plan.agrees(with: requested) { return requested }
     // An error in the course's settings must not block a folder that no longer depends on them.
     if !plan.agrees(with: (try? rubric(for: plan.lessons)) ?? requested) {
-      let remedy =
-        plan.rubric == nil ? "grade into a new folder" : "use `lab grade merge` with --settings and a new --output"
       context.terminal.printStatus(
         "The grades keep the rules in their \(GradingPlan.file), although the settings now have another rubric. To apply"
-          + " it, \(remedy).")
+          + " it, use `lab grade merge` with --settings and a new --output.")
     }
-    return plan.rubric
+    return stored
   }
 
-  /// The rubric for a new folder. A class that was handed no rubric gets one only if the file asks for it.
-  ///
-  /// - Parameter origins: those of all submissions, even in a shard. They are read only if necessary.
-  func rubric(for lessons: [Lesson], origins: () -> [SubmissionOrigin?]) throws -> Rubric? {
-    guard let recommended = try rubric(for: lessons) else { return nil }
-    guard try rubric(for: lessons, over: CourseSettings()) == nil else { return recommended }
-    let all = origins()
-    let count = all.count { $0?.lacksRubric == true }
-    guard count > 0 else { return recommended }
-    let isMajority = 2 * count > all.count
-    let decision =
-      isMajority
-      ? "The class is graded without one; to change that, use `--settings \(CourseSettings.file)` and a new --output."
-      : "The class is graded with the course's; to change that, set \"rubric\": null and use a new --output."
-    context.terminal.printStatus(
-      "Submissions from a repository without a rubric: \(count) of \(all.count).\n\(decision)")
-    return isMajority ? nil : recommended
-  }
-
-  private func rubric(for lessons: [Lesson], over stored: CourseSettings? = nil) throws -> Rubric? {
+  /// The rubric for a new folder, or the result of the file's changes to `stored`.
+  func rubric(for lessons: [Lesson], over stored: CourseSettings? = nil) throws -> Rubric {
     try context.checkout.settings(for: lessons, applying: file, over: stored).rubric
   }
 }

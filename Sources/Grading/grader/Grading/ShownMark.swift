@@ -10,9 +10,6 @@ struct ShownMark: Codable, Equatable {
   var swift: CompilerVersion?
   /// The compiler that graded the lab, which is not a claim.
   var graderSwift: CompilerVersion?
-
-  /// Whether code that fails to compile for the grader may have compiled for the student.
-  var mayHaveCompiled: Bool { result.compiled ?? (swift != nil && swift != graderSwift) }
 }
 
 extension ShownMark {
@@ -36,14 +33,14 @@ extension ShownMark {
 }
 
 extension SubmissionGrade {
-  /// Records what a submission claims. A lab that may have compiled for the student, but not here, is held for review.
+  /// Records what a submission claims. A compile error is held for review, unless the student is known to have seen it.
   mutating func record(_ origin: SubmissionOrigin?, by plan: GradingPlan) {
     submissionVersion = origin?.version
     let graderSwift = CompilerVersion(parsing: plan.tools.compiler)
     for (index, lab) in labs.enumerated() where lab.counts {
       guard let lesson = plan.lessons.first(where: { $0.number == lab.lesson }) else { continue }
       labs[index].shown = origin.flatMap { ShownMark(of: lesson, in: $0, graderSwift: graderSwift) }
-      labs[index].isHeld = lab.compilerOutput != nil && labs[index].shown?.mayHaveCompiled == true
+      labs[index].isHeld = lab.compilerOutput != nil && labs[index].shown?.result.compiled != false
     }
   }
 

@@ -65,20 +65,13 @@ extension LabGrade {
 
   init(from decoder: any Decoder) throws {
     let fields = try decoder.container(keyedBy: Key.self)
-    self.init(
-      lesson: try fields.decode(Int.self, forKey: .lesson), title: try fields.decode(String.self, forKey: .title),
-      stack: try fields.decode(Stack.self, forKey: .stack), state: try State(from: decoder),
-      tests: try fields.decode([TestGrade].self, forKey: .tests),
-      remarks: try fields.decode([String].self, forKey: .remarks),
-      seconds: try fields.decode(Double.self, forKey: .seconds),
-      scaledTo: try fields.decodeIfPresent(Int.self, forKey: .scaledTo),
-      rubric: try fields.decodeIfPresent(Rubric.self, forKey: .rubric),
-      openHoles: try fields.decodeIfPresent([String].self, forKey: .openHoles) ?? [],
-      answers: try fields.decodeIfPresent(String.self, forKey: .answers),
-      doubt: try fields.decodeIfPresent(String.self, forKey: .doubt),
-      ownLabs: try fields.decodeIfPresent([Int].self, forKey: .ownLabs) ?? [],
-      shown: try fields.decodeIfPresent(ShownMark.self, forKey: .shown),
-      isHeld: try fields.decodeIfPresent(Bool.self, forKey: .isHeld) ?? false)
+    try self.init(
+      lesson: fields.value(.lesson), title: fields.value(.title), stack: fields.value(.stack),
+      state: State(from: decoder), tests: fields.value(.tests), remarks: fields.value(.remarks),
+      seconds: fields.value(.seconds), scaledTo: fields.optional(.scaledTo), rubric: fields.optional(.rubric),
+      openHoles: fields.optional(.openHoles) ?? [], answers: fields.optional(.answers), doubt: fields.optional(.doubt),
+      ownLabs: fields.optional(.ownLabs) ?? [], shown: fields.optional(.shown),
+      isHeld: fields.optional(.isHeld) ?? false)
     if let version = try fields.decodeIfPresent(CourseVersion.self, forKey: .testsVersion) {
       testsVersion = version
     } else {
@@ -120,9 +113,9 @@ extension LabGrade.State: Codable {
     switch try fields.decode(Kind.self, forKey: .state) {
     case .graded: self = .graded
     case .missing: self = .missing
-    case .notCompiled: self = .notCompiled(try fields.decode(String.self, forKey: .detail))
-    case .stopped: self = .stopped(try fields.decode(String.self, forKey: .detail))
-    case .withheld: self = .withheld(try fields.decode(String.self, forKey: .detail))
+    case .notCompiled: self = .notCompiled(try fields.value(.detail))
+    case .stopped: self = .stopped(try fields.value(.detail))
+    case .withheld: self = .withheld(try fields.value(.detail))
     }
   }
 }
@@ -158,22 +151,23 @@ extension TestGrade {
 
   init(from decoder: any Decoder) throws {
     let fields = try decoder.container(keyedBy: Key.self)
-    self.init(
-      test: try fields.decode(String.self, forKey: .test), title: try fields.decode(String.self, forKey: .title),
-      section: try fields.decode(String.self, forKey: .section), passed: try fields.decode(Bool.self, forKey: .passed),
-      of: try fields.decode(Int.self, forKey: .of), seeds: try fields.decode(Int.self, forKey: .seeds),
-      seconds: try fields.decode(Double.self, forKey: .seconds),
+    try self.init(
+      test: fields.value(.test), title: fields.value(.title), section: fields.value(.section),
+      passed: fields.value(.passed), of: fields.value(.of), seeds: fields.value(.seeds),
+      seconds: fields.value(.seconds),
       // In version 1, all tests ran in the submission's process.
-      isReported: try fields.decodeIfPresent(Bool.self, forKey: .isReported) ?? true,
-      headline: try fields.decodeIfPresent(String.self, forKey: .headline),
-      report: try fields.decodeIfPresent(String.self, forKey: .report),
-      failedRuns: try fields.decode([Run].self, forKey: .failedRuns),
-      replay: try fields.decodeIfPresent(String.self, forKey: .replay),
-      category: try fields.decodeIfPresent(Failure.Category.self, forKey: .category),
-      rule: try fields.decodeIfPresent(String.self, forKey: .rule),
-      holes: try fields.decodeIfPresent([String].self, forKey: .holes) ?? [],
-      traits: try fields.decodeIfPresent([PointsTable.Trait].self, forKey: .traits) ?? [],
-      inconclusive: try fields.decodeIfPresent(Failure.Inconclusive.self, forKey: .inconclusive),
-      scriptedPeer: try fields.decodeIfPresent(String.self, forKey: .scriptedPeer))
+      isReported: fields.optional(.isReported) ?? true, headline: fields.optional(.headline),
+      report: fields.optional(.report), failedRuns: fields.value(.failedRuns), replay: fields.optional(.replay),
+      category: fields.optional(.category), rule: fields.optional(.rule), holes: fields.optional(.holes) ?? [],
+      traits: fields.optional(.traits) ?? [], inconclusive: fields.optional(.inconclusive),
+      scriptedPeer: fields.optional(.scriptedPeer))
+  }
+}
+
+extension KeyedDecodingContainer {
+  fileprivate func value<Value: Decodable>(_ key: Key) throws -> Value { try decode(Value.self, forKey: key) }
+
+  fileprivate func optional<Value: Decodable>(_ key: Key) throws -> Value? {
+    try decodeIfPresent(Value.self, forKey: key)
   }
 }

@@ -13,7 +13,10 @@ struct SubmissionGrader: Sendable {
     _ submission: Submission, at entry: SubmissionList.Entry, on terminal: Terminal
   ) throws -> SubmissionGrade {
     let seedBase = plan.seedBase(for: entry.attempt)
-    let labs = try gradeLabs(of: submission) { target in
+    let labs = try plan.targets.map { target in
+      if let problem = submission.newerVersion?.tooNewMessage(of: "the submission") {
+        return LabGrade(target, .withheld(problem), reference: references[target.lesson] ?? ReferenceResults())
+      }
       terminal.printStatus("Grading \(target.title) …")
       var lab = try grade(target, of: submission, from: seedBase)
       lab.rubric = plan.rubric
@@ -31,16 +34,13 @@ struct SubmissionGrader: Sendable {
     _ target: GradingTarget, of submission: Submission, from seedBase: UInt64
   ) throws -> LabGrade {
     var reference = references[target.lesson] ?? ReferenceResults()
-    let missing = target.submittedLessons.filter { submission.files(of: $0).isEmpty }
-    guard !missing.contains(target.lesson) else { return LabGrade(missing: target, reference: reference) }
+    if submission.files(of: target.lesson).isEmpty { return LabGrade(target, .missing, reference: reference) }
     guard let tester = testers[target] else { preconditionFailure("\(target.title) is not in the plan") }
     let ownFiles = target.submittedLessons.reduce(into: [:]) { files, lesson in
       files.merge(submission.files(of: lesson)) { _, last in last }
     }
-    if plan.countsParts || plan.rubric != nil {
-      reference = try reference.adjusted(
-        target.lesson.form(of: ownFiles), of: target.lesson, at: tester.workspace.package)
-    }
+    reference = try reference.adjusted(
+      target.lesson.form(of: ownFiles), of: target.lesson, at: tester.workspace.package)
     let startTime = ContinuousClock.now
     var labResult: LabTester.LabResult
     var ownLabs: [Lesson] = []
@@ -52,7 +52,7 @@ struct SubmissionGrader: Sendable {
         (labResult, ownLabs) = fallback
       }
     } catch let fault as MachineFailure {
-      return LabGrade(withheld: target, because: "\(fault.reason). Rerun the command to retry", reference: reference)
+      return LabGrade(target, .withheld("\(fault.reason). Rerun the command to retry"), reference: reference)
     }
     var lab = LabGrade(
       target, labResult, reference: reference, plan: plan,
@@ -71,7 +71,7 @@ struct SubmissionGrader: Sendable {
     files.flatMap { OpenHole.holes(in: $1, of: $0).map(\.number) }.sorted(by: OpenHole.precedes)
   }
 
-  /// Remarks about missing files, unchanged files and unexpected imports.
+  /// Remarks about missing and unchanged files.
   private func remarks(on files: [String: String], _ target: GradingTarget, _ course: CourseCopy) -> [String] {
     let starter = target.submittedLessons.reduce(into: [:]) { starter, lesson in
       starter.merge(course.starterFiles(lesson, beside: files)) { _, last in last }
@@ -79,8 +79,7 @@ struct SubmissionGrader: Sendable {
     let absent = starter.keys.filter { files[$0] == nil }.sorted()
     let missingRemarks = absent.map { "\($0) was not submitted; the starter file was used instead" }
     let isUnchanged = !files.isEmpty && files.allSatisfy { starter[$0.key] == $0.value }
-    return missingRemarks + unexpectedImports(in: files)
-      + (isUnchanged ? ["all submitted files are identical to the starter files"] : [])
+    return missingRemarks + (isUnchanged ? ["all submitted files are identical to the starter files"] : [])
   }
 }
 
@@ -96,18 +95,6 @@ extension SubmissionGrader {
       testers[target] = tester
     }
     self.init(plan: plan, references: references, testers: testers)
-  }
-}
-
-/// Remarks about imports of system modules. A student may not know that no lesson needs them.
-private func unexpectedImports(in files: [String: String]) -> [String] {
-  let course = Set(Lesson.all.flatMap { [$0.name] + $0.modules } + ["Vocabulary", "Bytes", "Holes"])
-  return files.sorted { $0.key < $1.key }.compactMap { path, text in
-    let modules = text.lines.filter { $0.hasPrefix("import ") }.compactMap {
-      $0.prefixMatch(of: /import (?:[a-z]+ )?(\w+)/).map { String($0.1) }
-    }
-    let unexpected = Set(modules).subtracting(course).sorted()
-    return unexpected.isEmpty ? nil : "\(path) imports \(shortList(unexpected)), which no lesson needs"
   }
 }
 

@@ -3,10 +3,13 @@ struct Arrangements: Equatable {
   /// The time from the original deadline to the submission.
   var lateness = Lateness.blank
   var extensionDays: Int?
-  /// The name of the team, or a placeholder such as `none` for a student who works alone.
+  /// The name of the team, or `none` for a student who works alone.
   var team: String?
 
   var isBlank: Bool { self == Arrangements() }
+
+  /// Whether a cell says that the student works alone. Any other text is the name of a team, even `0`.
+  static func isNone(_ team: String) -> Bool { team.isBlank && ["", "none", "na"].contains(team.key) }
 
   /// Combines two rows for one student; nil if both fill in the same column.
   func combined(with other: Arrangements) -> Arrangements? {
@@ -29,18 +32,20 @@ extension Gradebook {
     return arrangements
   }
 
-  /// The same for a student with these submissions. If a teammate sent the latest, what was entered for them applies by
-  /// default. So does their lateness on the roster, if the learning system does not know the team.
-  func arrangements(of student: Int, for entries: [Entry]) -> Arrangements {
+  /// The same for a student with these submissions, and the student whose lateness that is. If a teammate sent the
+  /// latest, what was entered for them applies by default. So does their lateness on the roster, if the learning system
+  /// does not know the team.
+  func arrangements(of student: Int, for entries: [Entry]) -> (Arrangements, latenessOf: Int) {
     var result = arrangements(of: student)
     guard let latest = entries.max(by: { $0.author.isBefore($1.author) }), !latest.students.contains(student),
       let sender = latest.students.min()
-    else { return result }
+    else { return (result, student) }
     let own = entered(for: student)
     let theirs = own.team == nil ? entered(for: sender) : arrangements(of: sender)
-    if own.lateness == .blank, theirs.lateness != .blank { result.lateness = theirs.lateness }
+    let inheritsLateness = own.lateness == .blank && theirs.lateness != .blank
+    if inheritsLateness { result.lateness = theirs.lateness }
     result.extensionDays = own.extensionDays ?? theirs.extensionDays
-    return result
+    return (result, inheritsLateness ? sender : student)
   }
 
   func entered(for student: Int) -> Arrangements { manual?.arrangements(of: .student(student)) ?? Arrangements() }
@@ -57,7 +62,7 @@ extension Roster {
       guard case .students(let students) = matcher.match(name: row.student), let team = row.arrangements.team else {
         continue
       }
-      for student in students { roster.assign(student, to: team) }
+      for student in students { roster.assign(student, to: Arrangements.isNone(team) ? nil : team) }
     }
     return roster
   }

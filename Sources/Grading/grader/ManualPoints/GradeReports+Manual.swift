@@ -4,11 +4,11 @@ import Foundation
 
 extension GradeReports {
   /// What the instructor has entered in this folder; nil if it has no file, or only the template.
-  func readManualFile(encoding: String?) throws -> ManualFile? {
+  func readManualFile(encoding: String.Encoding?) throws -> ManualFile? {
     let path = output.url(ManualFile.name).relativePath
     let names = (try? FileManager.default.contentsOfDirectory(atPath: output.root.path)) ?? []
     if names.contains(ManualFile.name) {
-      let file = try ManualFile(output.bytes(of: ManualFile.name), at: path, encoding: encoding)
+      let file = try ManualFile(at: output.url(ManualFile.name), encoding: encoding)
       if !file.isTemplate { return file }
     }
     let lookAlike = /(?i)manual(\.csv)?\.(csv|tsv|txt|xlsx?|ods|numbers)/
@@ -22,7 +22,7 @@ extension GradeReports {
     // The instructor may have saved the file since it was read.
     if output.exists(ManualFile.name) {
       let current = try output.bytes(of: ManualFile.name)
-      guard current != bytes, (try? ManualFile(current, at: ""))?.isTemplate == true else { return }
+      guard current != bytes, (try? ManualFile(at: output.url(ManualFile.name)))?.isTemplate == true else { return }
     }
     try Data(bytes).write(to: makeFolder().appending(path: ManualFile.name), options: .atomic)
   }

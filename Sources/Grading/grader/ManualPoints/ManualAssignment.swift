@@ -1,6 +1,6 @@
 import Console
 
-/// The rows of `manual.csv`, matched to students. Points belong to a student, so they outlast a resubmission.
+/// The rows of `manual.csv`, matched to students.
 struct ManualAssignment {
   enum Owner: Hashable {
     /// A position on the roster.
@@ -14,18 +14,18 @@ struct ManualAssignment {
   let file: ManualFile
   /// A message for each row that cannot be assigned.
   private(set) var problems: [String] = []
-  private var rows: [Owner: [ManualFile.Row]] = [:]
+  private(set) var rows: [Owner: [ManualFile.Row]] = [:]
   private var arrangements: [Owner: Arrangements] = [:]
 
-  init(_ file: ManualFile, entries: [Gradebook.Entry], matcher: RosterMatcher?) {
+  init(_ file: ManualFile, owners: ManualOwners, matcher: RosterMatcher?) {
     self.file = file
-    let owners = ManualOwners(entries: entries, matcher: matcher)
     for row in file.rows {
       do throws(Unreadable) {
         for owner in try owners.owners(named: row.student) { try add(row, to: owner) }
         if row.arrangements.team != nil, matcher?.match(name: row.student).students.isEmpty != false {
           throw Unreadable("has a team, which needs a name or ID from a --roster")
         }
+        try checkTeam(of: row)
       } catch {
         problems.append("\(file.path), line \(row.line): \(row.student.quoted) \(error.reason)")
       }
@@ -40,6 +40,14 @@ struct ManualAssignment {
       answers: all.compactMap(\.answers).first, maxAnswers: file.maxAnswers,
       adjustment: all.compactMap(\.adjustment).first,
       comment: all.map(\.comment).filter { !$0.isEmpty }.joined(separator: "\n"))
+  }
+
+  /// Refuses a name that may mean that its students have no team, if they would share a mark.
+  private func checkTeam(of row: ManualFile.Row) throws(Unreadable) {
+    guard let team = row.arrangements.team, !Arrangements.isNone(team), !Roster.namesGroup(team) else { return }
+    let members = file.rows.count { $0.arrangements.team?.groupKey == team.groupKey }
+    guard team.key.isEmpty || members > (team.isDigits ? Gradebook.maxTeamSize : 1) else { return }
+    throw Unreadable("has the team \(team.quoted), which may mean no team; write \"none\", or rename the team")
   }
 
   /// A student can have several rows, such as the team's answers and their own adjustment, unless they overlap.

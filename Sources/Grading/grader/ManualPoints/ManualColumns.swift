@@ -10,7 +10,7 @@ struct ManualColumns {
         RosterTerms.name, RosterTerms.account, RosterTerms.studentNumber, RosterTerms.login, RosterTerms.email,
       ]
       switch heading.key {
-      case "adjustment", "adjustments": self = .adjustment
+      case "adjustment", "adjustments", ManualColumns.adjustment.key: self = .adjustment
       case "comment", "comments": self = .comment
       case "note", "notes", "nameignored": self = .notes
       case "extension", "extensions", "extensiondays": self = .extension
@@ -23,7 +23,8 @@ struct ManualColumns {
     }
   }
 
-  static let example = "student,answers (max 10),adjustment,comment,days late,extension (days),team"
+  static let example = "student,answers (max 10),\(adjustment),comment,days late,extension (days),team"
+  static let adjustment = "adjustment (% of maximum)"
   /// The heading of the answers in a new file. They count once the instructor has replaced the N.
   static let unsetAnswers = "answers (max N)"
 
@@ -82,7 +83,7 @@ struct ManualColumns {
       throw Unreadable("answers must be from 0 to \(maxAnswers.compact), not \(cell(.answers, in: row).quoted)")
     }
     guard abs(points.adjustment ?? 0) <= 100 else {
-      throw Unreadable("an adjustment must be from -100 to 100, not \(cell(.adjustment, in: row).quoted)")
+      throw Unreadable("an adjustment must be from -100 to 100 percent, not \(cell(.adjustment, in: row).quoted)")
     }
     return points
   }
@@ -121,7 +122,8 @@ struct ManualColumns {
   }
 
   private func number(_ role: Role, in row: [String]) throws(Unreadable) -> Double? {
-    let text = String(cell(role, in: row).map { $0 == "−" ? "-" : $0 })
+    var text = String(cell(role, in: row).map { $0 == "−" ? "-" : $0 })
+    if role == .adjustment, text.count > 1, text.hasSuffix("%") { text = text.dropLast().trimmed }
     guard !text.isEmpty else { return nil }
     let isPlainASCII = text.allSatisfy { $0.isASCII && !$0.isWhitespace }
     let separatorCount = text.count(where: ".,".contains)

@@ -1,4 +1,5 @@
 import Console
+import Foundation
 
 /// A grade folder's `manual.csv`, in which the instructor enters points, extensions and teams. Once anything is
 /// entered, the grader never changes it.
@@ -6,8 +7,10 @@ struct ManualFile {
   struct Row {
     let line: Int
     let student: String
+    /// The attempt that the row is confirmed for, if the cell names one after the student, as in `4101 #3fa2c1d0`.
+    let attempt: String?
     let points: ManualPoints
-    var arrangements = Arrangements()
+    let arrangements: Arrangements
   }
 
   static let name = "manual.csv"
@@ -16,23 +19,19 @@ struct ManualFile {
 
   let path: String
   let bytes: [UInt8]
-  /// The encoding, if it had to be guessed.
-  private(set) var assumedEncoding: String?
   private(set) var maxAnswers: Double?
   /// The rows in which something is entered.
   private(set) var rows: [Row] = []
   /// Whether the file is a `ManualTemplate` in which nothing has been entered, not even a note.
   private(set) var isTemplate = false
 
-  init(_ bytes: [UInt8], at path: String, encoding: String? = nil) throws {
-    self.path = path
-    self.bytes = bytes
+  init(at file: URL, encoding: String.Encoding? = nil) throws {
+    path = file.relativePath
+    bytes = Array(try Data(contentsOf: file))
     var line: Int?
     do throws(Unreadable) {
       guard !ZipReader.recognizes(bytes) else { throw Unreadable("it is a workbook; save it as CSV") }
-      let decoded = try DecodedText(bytes, legacy: encoding, penalty: Self.encodingPenalty)
-      if decoded.isEncodingAssumed { assumedEncoding = decoded.encoding }
-      let (table, header) = try Self.table(in: decoded.text)
+      let (table, header) = try Self.table(among: ValueTable.candidateParses(of: file, encoding: encoding))
       line = table.lines[header]
       let columns = try ManualColumns(table.rows[header])
       maxAnswers = columns.maxAnswers
@@ -50,27 +49,23 @@ struct ManualFile {
         let arrangements = try columns.arrangements(in: row)
         guard !points.isBlank || !arrangements.isBlank || row.count == 1 else { continue }
         guard !student.isEmpty else { throw Unreadable("the student is missing") }
-        rows.append(Row(line: table.lines[index], student: student, points: points, arrangements: arrangements))
+        let confirmed = student.wholeMatch(of: /(.*\S)\s+#([0-9a-fA-F]{8})/)
+        rows.append(
+          Row(
+            line: table.lines[index], student: confirmed.map { String($0.1) } ?? student,
+            attempt: confirmed?.2.lowercased(), points: points, arrangements: arrangements))
       }
     } catch {
       throw CommandError.usage("\(path)\(line.map { ", line \($0)" } ?? ""): \(error.reason)")
     }
   }
 
-  /// Punctuation is a sign of the wrong encoding in a student's name, but not in a comment.
-  private static func encodingPenalty(of text: String) -> Int {
-    guard let (table, header) = try? table(in: text), let columns = try? ManualColumns(table.rows[header]) else {
-      return .max
-    }
-    return table.rows.reduce(text.garbledWordCount) { $0 + columns.cell(.student, in: $1).garbledNameCount }
-  }
-
   /// Finds the separator and the header row together, like `RosterFile`.
-  private static func table(in text: String) throws(Unreadable) -> (ValueTable, header: Int) {
-    if let format = text.prefixMatch(of: /(?i)\W*format (\d+)/)?.1, Int(format) != currentFormat {
+  private static func table(among tables: [ValueTable]) throws(Unreadable) -> (ValueTable, header: Int) {
+    if let format = tables[0].rows.first?[0].prefixMatch(of: /(?i)\W*format (\d+)/)?.1, Int(format) != currentFormat {
       throw Unreadable("it is in format \(format), but this version reads format \(currentFormat); update the course")
     }
-    let candidates = ValueTable.candidateParses(of: text).flatMap { table in
+    let candidates = tables.flatMap { table in
       table.rows.prefix(RosterFile.maxTitleRows + 1).enumerated().map {
         (table: table, header: $0, roles: $1.compactMap(ManualColumns.Role.init(heading:)))
       }

@@ -14,7 +14,7 @@ struct ManualOwners {
   init(entries: [Gradebook.Entry], matcher: RosterMatcher?) {
     self.matcher = matcher
     for entry in entries {
-      // Points belong to the student, so those for an excluded attempt count for the others.
+      // The name of an excluded attempt still identifies its student.
       let students = entry.match == .ignored ? matcher?.match(entry.author).students ?? [] : entry.students
       let owners = students.isEmpty ? [Owner(entry.author)] : Set(students.map(Owner.student))
       let names = [entry.author.student, entry.author.account].compactMap(\.self)

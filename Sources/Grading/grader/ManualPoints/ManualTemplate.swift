@@ -3,7 +3,8 @@ import Console
 /// A `manual.csv` with an empty row for each student. It has no effect until the instructor enters something.
 struct ManualTemplate {
   private static let headings = [
-    "student", "name (ignored)", ManualColumns.unsetAnswers, "adjustment", "comment", "days late", "extension (days)",
+    "student", "name (ignored)", ManualColumns.unsetAnswers, ManualColumns.adjustment, "comment", "days late",
+    "extension (days)",
     "team",
   ]
 
@@ -20,7 +21,8 @@ struct ManualTemplate {
 
   /// Whether a table is a template in which nothing has been entered.
   static func matches(_ table: ValueTable) -> Bool {
-    table.rows.first == headings
+    // Version 6 did not state the unit of the adjustment.
+    table.rows.first?.map { $0 == "adjustment" ? ManualColumns.adjustment : $0 } == headings
       && table.rows.dropFirst().allSatisfy { $0.count == headings.count && $0.dropFirst(2).allSatisfy(\.isEmpty) }
   }
 
@@ -35,19 +37,11 @@ extension Gradebook {
   /// One row for each student who can be given points, with the text that identifies them in `manual.csv`.
   var students: [(identifier: String, row: Row)] {
     let excluded = Set(entries.filter { $0.match == .ignored }.map(\.name))
-    let owners = ManualOwners(entries: entries, matcher: matcher)
     var seen: Set<ManualAssignment.Owner> = []
     // Of several attempts, the last row has the latest.
     return rows.reversed().compactMap { row -> (identifier: String, row: Row)? in
-      let owner: ManualAssignment.Owner
-      if let index = row.studentIndex {
-        owner = .student(index)
-      } else if let grade = row.grade, !excluded.contains(grade.submission) {
-        owner = ManualAssignment.Owner(grade.author)
-      } else {
-        return nil
-      }
-      guard seen.insert(owner).inserted else { return nil }
+      let isListed = row.studentIndex != nil || row.grade.map { !excluded.contains($0.submission) } == true
+      guard isListed, let owner = row.owner, seen.insert(owner).inserted else { return nil }
       let author = row.studentIndex == nil ? row.grade?.author : nil
       let identifiers = row.studentIndex.flatMap { roster?.identifiers(of: $0) } ?? []
       let names = identifiers + [author?.account, row.student, row.grade?.submission].compactMap(\.self)

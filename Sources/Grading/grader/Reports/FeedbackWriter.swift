@@ -10,6 +10,7 @@ struct FeedbackWriter {
     let author: Attempt
     let students: [String]
     let results: [Double?]
+    let isReleased: Bool
     let daysLate: [Int]
     let manual: [ManualPoints]
     let weights: [Int: Double]
@@ -67,8 +68,10 @@ struct FeedbackWriter {
     _ grade: SubmissionGrade, _ rows: [Gradebook.Row], _ upload: FeedbackUpload?, in folder: String
   ) throws -> CacheEntry {
     let settings = gradebook.settings
+    let isReleased = !rows.isEmpty && rows.allSatisfy { $0.grade?.isWithheld == false }
     let inputs = try Inputs(
-      author: grade.author, students: rows.map(\.student), results: rows.map(\.result), daysLate: rows.map(\.daysLate),
+      author: grade.author, students: rows.map(\.student), results: rows.map(\.result), isReleased: isReleased,
+      daysLate: rows.map(\.daysLate),
       manual: rows.map(\.manual), weights: settings.weights,
       lateRule: [settings.late?.percentPerDay, settings.late?.maxPercent], upload: upload, questions: questionsChecksum
     ).jsonLine()
@@ -78,14 +81,14 @@ struct FeedbackWriter {
     if let cacheEntry = cache.read(), cacheEntry.inputs == inputs { return cacheEntry }
 
     var full = try reports.unabridged(grade).withoutHiddenDetails
-    if !rows.isEmpty, rows.allSatisfy({ $0.manual.adjustment != nil }) { full = full.released }
+    if isReleased { full = full.released }
     let page = GradePage(grade: full, rows: rows, settings: settings)
     let html = page.html
     try output.write(html, to: "\(folder)/index.html")
     // The file has one score, so it cannot include points that differ within a team.
     let manual = rows.allSatisfy { $0.manual == rows[0].manual } ? rows.first?.manual : nil
-    let results = GradescopeResults(page.grade, manual: manual ?? ManualPoints())
-    try output.write(results.json() + "\n", to: "\(folder)/results.json")
+    let results = GradescopeResults(page.grade, manual: manual ?? ManualPoints(), isHeld: rows.areHeld)
+    try output.write(results.text, to: "\(folder)/results.json")
     let bytes = try upload?.contents(page: page.redacted?.html ?? html)
     if let bytes { try Data(bytes).write(to: output.url("\(folder)/\(Self.uploadFile)"), options: .atomic) }
     let cacheEntry = CacheEntry(inputs: inputs, checksum: CRC32.of(bytes ?? []), answers: answers(in: full))

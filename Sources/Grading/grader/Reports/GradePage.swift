@@ -28,11 +28,11 @@ struct GradePage {
     let name = rows.isEmpty ? grade.submission : listed(rows.map(\.student))
     let summary = MarkSummary(grade: grade, rows: rows, settings: settings)
     return Page(
-      title: "\(name): \(summary.isPercentage ? summary.markText : grade.score)",
+      title: "\(name): \(summary.markText)",
       content: """
         <h1>\(name)</h1>
         \(summary.markup)
-        <p class="faint">\(LabMaxima(of: [grade]).text.withCodeSpans)</p>
+        <p class="faint">\([grade].olderTestsNotice)</p>
         \(Self.remarks(grade.remarks))
         \(overview)
         \(grade.labs.map(section))

@@ -32,7 +32,7 @@ struct GradeReports: Sendable {
     let folder = Self.folder(of: grade.submission)
     let shown = grade.withoutHiddenDetails
     try output.write(GradePage(grade: shown).html, to: "\(folder)/index.html")
-    try output.write(GradescopeResults(shown).json() + "\n", to: "\(folder)/results.json")
+    try output.write(GradescopeResults(shown).text, to: "\(folder)/results.json")
     try output.write(JUnitReport(grade: shown).xml, to: "\(folder)/junit.xml")
     // Written last, so that its presence implies that the other files exist.
     try output.write(grade.json() + "\n", to: "\(folder)/\(Self.gradeFile)")
@@ -78,6 +78,14 @@ struct GradeReports: Sendable {
       _ = try output.makeFolder("inputs/\(role)")
       try Data(contentsOf: URL(filePath: path)).write(to: output.url(copy), options: .atomic)
     }
+  }
+
+  /// Replaces what the folder remembers about its students.
+  func write(_ records: [StudentRecord]) throws {
+    var options: GradebookOptions = try read(Self.optionsFile) ?? GradebookOptions()
+    guard records != options.students ?? [] else { return }
+    options.students = records
+    try output.write(options.json() + "\n", to: Self.optionsFile)
   }
 
   /// The stored options; nil if there are none. A roster or settings file that no longer exists is replaced by its

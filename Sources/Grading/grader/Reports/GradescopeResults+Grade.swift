@@ -1,38 +1,32 @@
 import Console
 
 extension GradescopeResults {
-  init(_ grade: SubmissionGrade, manual: ManualPoints = ManualPoints()) {
+  /// - Parameter isHeld: whether the gradebook has no mark for the submission.
+  init(_ grade: SubmissionGrade, manual: ManualPoints = ManualPoints(), isHeld: Bool = false) {
     let visibility = grade.visibility ?? .visible
-    let hasScore = grade.assignmentPoints == nil ? !grade.isWithheld : !grade.isInconclusive
+    let manual = isHeld ? ManualPoints() : manual
     let maximum = Double(max(1, grade.of)) + (manual.maxAnswers ?? 0)
-    let assignmentScale = grade.assignmentPoints.map { $0 / maximum } ?? 1
-    let scale = hasScore && !manual.isPending ? assignmentScale : nil
+    // Gradescope shows compile errors to the student at once, so the labs that do compile keep their points.
+    let hasScore = !grade.needsRetry && (!isHeld || grade.isWithheld)
+    let scale = hasScore ? grade.assignmentPoints.map { $0 / maximum } ?? 1 : nil
     let earned = grade.exactPoints + (manual.answers ?? 0)
-    let total = manual.adjustment == nil ? earned : manual.adjusting(100 * earned / maximum) * maximum / 100
-    score = scale.map(total.scaled)
+    let total = manual.adjusting(100 * earned / maximum) * maximum / 100
+    score = scale.map(total.scaled) ?? 0
     executionTime = Int(grade.seconds.rounded())
-    output = Self.output(of: grade, maximum: maximum, visibility)
-    extraData = SubmissionData(
-      testsVersion: grade.testsVersion, submission: grade.submission, digest: grade.digest, isolation: grade.isolation)
-    let automatic: [Test] = grade.labs.flatMap { lab in
-      let scale = lab.counts ? scale : nil
-      // A mark is not a sum of points, so one entry carries it, and the tests only pass or fail.
-      let mark = lab.rubric != nil && lab.wasRun ? [Test(markOf: lab, scale: scale, visibility: visibility)] : []
-      // A lab that was not run is listed as one test, which is on the lab's scale already.
-      let labScale = lab.wasRun ? lab.scale : 1
-      let testScale = mark.isEmpty ? scale.map { $0 * labScale } : nil
-      let firstPosition = lab.wasRun ? 1 : 0
-      let listedTests = zip(firstPosition..., lab.listedTests).map { position, test in
-        Test(test, of: lab, position: position, scale: testScale, visibility: visibility)
-      }
-      return mark + listedTests
+    output = Self.output(of: grade, hasScore: hasScore, maximum: maximum, visibility)
+    // A mark is not a sum of points, so one entry carries it, and the tests only pass or fail.
+    let automatic = grade.labs.flatMap { lab in
+      [Test(markOf: lab, scale: lab.counts ? scale : nil, visibility: visibility)]
+        + zip(1..., lab.wasRun ? lab.activeTests : []).map { Test($1, of: lab, position: $0, visibility: visibility) }
     }
     tests = automatic + Test.entries(for: manual, adjustment: total - earned, scale: scale, visibility: visibility)
   }
 
   /// One line per lab, the compiler's output, and the remarks. Students see this text immediately, so it omits the
   /// results if those are published later.
-  private static func output(of grade: SubmissionGrade, maximum: Double, _ visibility: Visibility) -> String {
+  private static func output(of grade: SubmissionGrade, hasScore: Bool, maximum: Double, _ visibility: Visibility)
+    -> String
+  {
     let labs = grade.labs.map { lab in
       if visibility == .visible { return "\(lab.name): \(lab.total)\(lab.uncountedSuffix), \(lab.outcome)" }
       return "\(lab.name): \(lab.wasRun ? "compiled and tested" : lab.outcome)"
@@ -47,28 +41,26 @@ extension GradescopeResults {
     }
     let scaling =
       grade.assignmentPoints.map { " The total of \(maximum.compact) is scaled to \($0.compact) points." } ?? ""
-    let problem = grade.needsRetry ? "Grading did not finish" : "Your code does not compile with the grader's Swift"
-    let notice = grade.isInconclusive ? "\(problem), so this is not a mark; please tell the course staff." : ""
-    let summary = [notice, labs.joined(separator: "\n"), LabMaxima(of: [grade]).text + scaling]
+    let notices = [
+      hasScore ? "" : "Not graded yet. The score of 0 is not a mark; please tell the course staff.",
+      hasScore && grade.isWithheld
+        ? "Your code does not compile here. Fix it and resubmit or, if it compiles for you, tell the course staff."
+        : "",
+    ]
+    let summary = notices + [labs.joined(separator: "\n"), ([grade].olderTestsNotice + scaling).trimmed]
     let paragraphs = summary + compiler + [remarks.joined(separator: "\n")]
     return paragraphs.filter { !$0.isEmpty }.joined(separator: "\n\n").sanitizedExcerpt
   }
 }
 
 extension GradescopeResults.Test {
-  fileprivate init(
-    _ test: TestGrade, of lab: LabGrade, position: Int, scale: Double?, visibility: GradescopeResults.Visibility
-  ) {
+  fileprivate init(_ test: TestGrade, of lab: LabGrade, position: Int, visibility: GradescopeResults.Visibility) {
     self.visibility = visibility
-    score = scale.map(Double(test.points).scaled)
-    maxScore = scale.map(Double(test.of).scaled)
     status = test.passed ? .passed : .failed
     name = "\(test.test): \(test.title)"
     number = Self.number(position, in: lab)
     output = Self.output(of: test, in: lab)
     tags = [lab.name, test.section]
-    extraData = .init(
-      lab: lab.lesson, stack: lab.stack, seeds: test.seeds, seconds: test.seconds, failedRuns: test.failedRuns)
   }
 
   fileprivate init(markOf lab: LabGrade, scale: Double?, visibility: GradescopeResults.Visibility) {
@@ -76,8 +68,7 @@ extension GradescopeResults.Test {
       score: scale.map(lab.exactPoints.scaled), maxScore: scale.map(Double(lab.of).scaled),
       status: lab.points == lab.of ? .passed : .failed, name: "Mark for \(lab.name)", number: Self.number(0, in: lab),
       output: ([lab.total] + lab.markNotices + lab.causes.map(\.title)).joined(separator: "\n").sanitizedExcerpt,
-      tags: [lab.name], visibility: visibility,
-      extraData: .init(lab: lab.lesson, stack: lab.stack, seeds: 0, seconds: lab.seconds, failedRuns: []))
+      tags: [lab.name], visibility: visibility)
   }
 
   /// The instructor's points and comment. `adjustment` is in points, before scaling.
@@ -88,7 +79,7 @@ extension GradescopeResults.Test {
       Self(
         score: scale.map(points.scaled), maxScore: scale.map(maximum.scaled),
         status: points >= maximum ? .passed : .failed, name: name, number: "manual", output: text.sanitizedExcerpt,
-        tags: ["manual"], visibility: visibility, extraData: nil)
+        tags: ["manual"], visibility: visibility)
     }
     return [
       manual.answersText.map { entry("Written answers", $0, manual.answers ?? 0, of: manual.maxAnswers ?? 0) },

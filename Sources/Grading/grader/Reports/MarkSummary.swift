@@ -7,14 +7,12 @@ struct MarkSummary {
   let rows: [Gradebook.Row]
   let settings: GradeSettings
 
-  var isPercentage: Bool { grade.hasRubric || rows.contains(where: \.manual.affectsMark) }
-
   var markText: String {
-    guard grade.reviewReason == nil else { return "no mark yet" }
-    if rows.contains(where: \.manual.affectsMark), rows.allSatisfy({ $0.result == nil }) { return "no mark yet" }
-    guard isPercentage else { return grade.total }
+    guard grade.reviewReason == nil, !rows.areHeld else { return "no mark yet" }
     let results = Set(rows.compactMap(\.result))
-    if rows.contains(where: \.manual.affectsMark), Set(rows.map(\.result)).count > 1 { return "Individual marks" }
+    if Set(rows.map(\.result)).count > 1, rows.contains(where: { $0.manual.affectsMark || $0.result == nil }) {
+      return "Individual marks"
+    }
     let sharedResult = results.count == 1 ? results.first : nil
     return "Mark: \((sharedResult ?? onTimeResult).compact) of 100"
   }
@@ -48,7 +46,7 @@ struct MarkSummary {
     let manual = row.manual
     let who = recipient(row)
     let answers = manual.answersText.map { "Written answers\(who): \($0)." }
-    guard let result = row.result else { return answers.map { [$0] } ?? [] }
+    guard let result = row.result else { return [] }
     let earned = settings.result(of: grade, with: manual, daysLate: 0)
     let late = settings.result(of: grade, with: manual, daysLate: row.daysLate)
     var steps: [String] = []

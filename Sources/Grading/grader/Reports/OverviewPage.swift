@@ -18,7 +18,7 @@ struct OverviewPage {
       content: """
         <h1>Grades</h1>
         <p class="total">\(statistics.average)</p>
-        <p class="faint">\(LabMaxima(of: gradebook.grades).text.withCodeSpans)</p>
+        <p class="faint">\(gradebook.grades.olderTestsNotice)</p>
         <p><a href="\(GradeReports.tableFile)">Download all grades as CSV</a>, or \
         <a href="\(AnswersPage.file)">read the written answers</a></p>
         <div class="wide"><table>

@@ -9,7 +9,9 @@ enum Lateness: Equatable {
   /// The cell cannot be interpreted, for this reason.
   case unknown(String)
 
-  var isExact: Bool { if case .seconds = self { true } else { false } }
+  var seconds: Double? {
+    if case .seconds(let seconds) = self { seconds } else { days(graceMinutes: 0).map { Double($0) * 86_400 } }
+  }
 
   /// The days to penalize; nil if they are not known. After the grace period, one minute counts as one day.
   func days(graceMinutes: Double) -> Int? {

@@ -9,6 +9,8 @@ struct ResultColumn {
   let maxPoints: Double
   /// Whether neither the roster nor the instructor states the maximum, so that the marks are percentages.
   let isMaximumAssumed: Bool
+  /// The columns that state the maximum, if any do.
+  let maximumColumns: [Int]
 
   private static let defaultHeading = "Raft"
 
@@ -28,7 +30,18 @@ struct ResultColumn {
     guard parsedHeading.takesPoints else {
       throw CommandError.usage("\(file.name): \(heading.quoted) does not hold points; set \"column\" to a numeric one")
     }
-    let cells = try Self.maximumCells(of: index, heading, in: file, columns)
+    try Self.checkQuestions(in: file, columns, for: heading)
+    // In Gradescope's export of a course, an assignment's title may look like a maximum.
+    let written = columns.layout == .gradescope && !Self.isQuestion(heading) ? nil : parsedHeading.maximum
+    let isInColumn = written == nil && columns.pointsRow == nil
+    maximumColumns = isInColumn ? try Self.maximumColumns(of: index, heading, in: file, columns) : []
+    let rows = file.table.rows
+    let cells: [String] =
+      if let row = columns.pointsRow {
+        isNew ? [] : [rows[row][index]]
+      } else {
+        written.map { [$0] } ?? maximumColumns.flatMap { column in columns.studentRows.map { rows[$0][column] } }
+      }
     let stated = try Self.maximum(in: cells, of: heading, in: file, points: points)
     if let stated, let points, stated != points {
       throw CommandError.usage("--points is \(points.compact), but the maximum in \(file.name) is \(stated.compact)")
@@ -88,34 +101,34 @@ struct ResultColumn {
     return try found.first.map(file.column)
   }
 
-  /// The texts that state a column's maximum: in a row of maximums, in another column, or in its heading.
-  private static func maximumCells(
-    of index: Int, _ heading: String, in file: RosterFile, _ columns: RosterColumns
-  ) throws -> [String] {
-    let rows = file.table.rows
-    if let row = columns.pointsRow { return index < rows[row].count ? [rows[row][index]] : [] }
-    if columns.layout != .gradescope, let maximum = ResultHeading(heading).maximum { return [maximum] }
-    let found = maximumColumns(of: index, heading, in: file, columns)
-    if found.isEmpty, columns.layout == .moodle, file.headings.map(\.key).contains(where: RosterTerms.scale.contains) {
-      throw CommandError.usage("\(file.name): the assignment uses a scale; set its grade type to points in Moodle")
-    }
-    guard !found.contains(index) else {
-      throw CommandError.usage("\(file.name): \(heading.quoted) contains the maximum, not marks")
-    }
-    return found.flatMap { column in columns.studentRows.map { rows[$0][column] } }
+  private static func isQuestion(_ heading: String) -> Bool { heading.contains(/^\d[\d.]*: .*\([\d.,]+ pts\)/) }
+
+  /// Gradescope's total includes the points for the questions that were marked there.
+  private static func checkQuestions(in file: RosterFile, _ columns: RosterColumns, for heading: String) throws {
+    let questions = file.headings.filter(isQuestion)
+    guard columns.layout == .gradescope, questions.count > 1, !questions.contains(heading) else { return }
+    throw CommandError.usage(
+      "\(file.name): \(heading.quoted) would lose the points for other questions; name the code's question in the"
+        + " settings, as in { \"column\": \(questions[0].quoted) }")
   }
 
   /// The column that belongs to the marks, or else all columns that state a maximum. Those then have to agree.
   private static func maximumColumns(
     of index: Int, _ heading: String, in file: RosterFile, _ columns: RosterColumns
-  ) -> [Int] {
+  ) throws -> [Int] {
     let keys = file.headings.map(\.key)
     let terms = RosterTerms.outOf.union(RosterTerms.maxGrade)
     if index + 1 < keys.count, terms.contains(keys[index + 1]) { return [index + 1] }
     if let own = keys.firstIndex(where: terms.map { heading.key + $0 }.contains) { return [own] }
-    let general = keys.indices.filter { (columns.assignment == nil ? RosterTerms.maxGrade : terms).contains(keys[$0]) }
-    guard general.isEmpty, columns.layout == .moodle else { return general }
-    return RosterColumns.maxGradeColumn(in: file.table.rows[...]).map { [$0] } ?? []
+    var found = keys.indices.filter { (columns.assignment == nil ? RosterTerms.maxGrade : terms).contains(keys[$0]) }
+    if found.isEmpty, columns.layout == .moodle {
+      found = RosterColumns.maxGradeColumn(in: file.table.rows[...]).map { [$0] } ?? []
+      guard !found.isEmpty || !keys.contains(where: RosterTerms.scale.contains) else {
+        throw CommandError.usage("\(file.name): the assignment uses a scale; set its grade type to points in Moodle")
+      }
+    }
+    guard found.contains(index) else { return found }
+    throw CommandError.usage("\(file.name): \(heading.quoted) contains the maximum, not marks")
   }
 
   private static func maximum(in cells: [String], of heading: String, in file: RosterFile, points: Double?) throws

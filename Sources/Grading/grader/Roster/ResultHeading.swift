@@ -8,6 +8,8 @@ struct ResultHeading {
   private(set) var needsMaximum = true
   /// False for letter grades, text, and pass or fail.
   private(set) var takesPoints = true
+  /// Whether Blackboard, Brightspace or Moodle's gradebook wrote it.
+  private(set) var isFromGradebook = true
 
   init(_ heading: String) {
     let heading = heading.split(whereSeparator: \.isWhitespace).joined(separator: " ")
@@ -24,6 +26,7 @@ struct ResultHeading {
       takesPoints = moodle.2 == "Real"
       if takesPoints { title = String(moodle.1) }
     } else {
+      isFromGradebook = false
       maximum = Self.maximum(in: heading)
       // A bare number, as in "Lab 1 (20)" or a translated "[Total Pts: 20 Score]", may or may not be the maximum.
       let number =

@@ -57,7 +57,8 @@ struct Roster {
 
   /// The student's names, even if the settings say to match on other columns.
   func writtenNames(of student: Student) -> [String] {
-    let name = columns.detectedNames.map { cell(student.rows[0], $0) }.joined(separator: " ")
+    let name = columns.detectedIdentities.filter(\.kind.isName).map { cell(student.rows[0], $0.column) }.joined(
+      separator: " ")
     return student.names.isEmpty && !name.key.isEmpty ? [name] : student.names
   }
 
@@ -92,16 +93,20 @@ struct Roster {
       team: columns.groupsAreTeams ? named.first : nil)
   }
 
-  private static func namesGroup(_ cell: String) -> Bool {
+  static func namesGroup(_ cell: String) -> Bool {
     !cell.isPlaceholder && !RosterTerms.noTeam.contains(cell.key)
   }
 
-  /// Moves a student to a team, or out of any if its name is a placeholder.
-  mutating func assign(_ index: Int, to team: String) {
+  /// A roster's `0` counts as no team, but may be the name of one.
+  func mayBeInTeamZero(_ index: Int) -> Bool {
+    columns.groupsAreTeams && columns.group.map { cell(students[index].rows[0], $0) } == "0"
+  }
+
+  /// Moves a student to a team, or out of any.
+  mutating func assign(_ index: Int, to team: String?) {
     let student = students[index]
-    let groups = Self.namesGroup(team) ? [team] : []
-    students[index].groups = student.groups.filter { $0 != student.team } + groups
-    students[index].team = groups.first
+    students[index].groups = student.groups.filter { $0 != student.team } + (team.map { [$0] } ?? [])
+    students[index].team = team
   }
 
   /// What two rows of the same student have in common. They need an identifier, because names are not unique.

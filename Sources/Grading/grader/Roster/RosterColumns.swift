@@ -22,8 +22,8 @@ struct RosterColumns {
 
   let layout: Layout
   private(set) var identities: [(column: Int, kind: Identity)]
-  /// The columns whose headings identify them as names, regardless of the settings.
-  let detectedNames: [Int]
+  /// The columns whose headings identify students, regardless of the settings.
+  let detectedIdentities: [(column: Int, kind: Identity)]
   private(set) var group: Int?
   /// Whether one member's submission counts for the whole group.
   private(set) var groupsAreTeams = true
@@ -56,7 +56,7 @@ struct RosterColumns {
       layout = .list
     }
     identities = known
-    detectedNames = known.filter(\.kind.isName).map(\.column)
+    detectedIdentities = known
     status = layout == .moodle ? keys.firstIndex(where: RosterTerms.status.contains) : nil
     if !settings.identityHeadings.isEmpty { try useIdentities(of: settings, in: file) }
     findRows(in: file)

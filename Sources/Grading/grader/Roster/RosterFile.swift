@@ -16,15 +16,11 @@ struct RosterFile {
   /// How many rows may be above the header.
   static let maxTitleRows = 30
 
-  init(candidate file: URL, settings: GradeSettings) throws {
-    guard let data = try? Data(contentsOf: file) else {
+  init(at file: URL, settings: GradeSettings) throws {
+    guard let bytes = try? Array(Data(contentsOf: file)) else {
       throw CommandError.usage("cannot read the roster \(file.path)")
     }
-    try self.init(Array(data), named: file.lastPathComponent, settings: settings)
-  }
-
-  init(_ bytes: [UInt8], named name: String, settings: GradeSettings) throws {
-    self.name = name
+    name = file.lastPathComponent
     do throws(Unreadable) {
       guard !bytes.starts(with: [0xD0, 0xCF, 0x11, 0xE0]) else {
         throw Unreadable("it is an xls file or is password-protected; save it as CSV or xlsx, without a password")
@@ -33,38 +29,18 @@ struct RosterFile {
       guard isWorkbook || settings.sheet == nil else {
         throw Unreadable("\"sheet\" is set, but this is not an xlsx file")
       }
-      (table, format) = try isWorkbook ? Self.worksheet(in: bytes, settings) : Self.text(in: bytes, settings)
+      (table, format) = try isWorkbook ? Self.worksheet(in: bytes, settings) : Self.text(in: file, settings)
       try alignRows()
     } catch {
       throw CommandError.usage("cannot use the roster \(name): \(error.reason)")
     }
   }
 
-  private static func text(in bytes: [UInt8], _ settings: GradeSettings) throws(Unreadable) -> (ValueTable, String) {
-    let decoded = try DecodedText(bytes, legacy: settings.encoding)
-    guard decoded.isEncodingAssumed, candidateParses(of: decoded, settings).isEmpty else {
-      return try table(in: decoded, isAssumed: decoded.isEncodingAssumed, settings)
-    }
-    // Headings that are not ASCII are only known in the right encoding.
-    let others = DecodedText.legacyEncodings.lazy.compactMap { try? DecodedText(bytes, legacy: $0.key) }
-    return try table(
-      in: others.first { !candidateParses(of: $0, settings).isEmpty } ?? decoded, isAssumed: true, settings)
-  }
-
-  private static func candidateParses(of decoded: DecodedText, _ settings: GradeSettings) -> [CandidateParse] {
-    ValueTable.candidateParses(of: decoded.text).compactMap { CandidateParse($0, settings) }
-  }
-
-  private static func table(
-    in decoded: DecodedText, isAssumed: Bool, _ settings: GradeSettings
-  ) throws(Unreadable) -> (ValueTable, String) {
-    let best = candidateParses(of: decoded, settings).max { $0.rank.lexicographicallyPrecedes($1.rank) }
-    guard let table = try best?.checkedTable() else {
-      throw noHeader(in: ValueTable.candidateParses(of: decoded.text), settings)
-    }
-    let separator = table.separator == "\t" ? "tabs" : "\"\(table.separator)\""
-    let assumed = isAssumed ? " (assumed; set \"encoding\" if names look wrong)" : ""
-    return (table, "\(decoded.encoding)\(assumed), separated by \(separator)")
+  private static func text(in file: URL, _ settings: GradeSettings) throws(Unreadable) -> (ValueTable, String) {
+    let tables = try ValueTable.candidateParses(of: file, encoding: settings.encoding)
+    let best = tables.compactMap { CandidateParse($0, settings) }.max { $0.rank.lexicographicallyPrecedes($1.rank) }
+    guard let table = try best?.checkedTable() else { throw noHeader(in: tables, settings) }
+    return (table, "separated by \(table.separator == "\t" ? "tabs" : "\"\(table.separator)\"")")
   }
 
   private static func worksheet(

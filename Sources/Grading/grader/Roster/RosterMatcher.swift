@@ -172,11 +172,12 @@ struct RosterMatcher {
   // MARK: Submissions with only a name
 
   static let notListed = "not on the roster"
+  static let notInGradescope = "no row has this Submission ID; export the scores again"
 
   func match(name: String, isUsername: Bool = false) -> Match {
     let gradescopeID = name.hasPrefix("submission_") ? name.wholeMatch(of: /submission_(\d+)/)?.1 : nil
     if let students = submissions[gradescopeID?.identifierKey ?? name.identifierKey] { return .students(students) }
-    if gradescopeID != nil { return .unmatched("no row has this Submission ID; export the scores again") }
+    if gradescopeID != nil { return .unmatched(Self.notInGradescope) }
     if name.contains("anon_"), UploadName.isAnonymous(name) {
       return .unmatched("anonymous; download it again with anonymous grading turned off")
     }

@@ -48,6 +48,10 @@ enum RosterTerms {
   /// Gradescope's ID for a submission, or the name of a repository. The members of a team share it.
   static let submission = keys("submission id, student repository name, repository, repo")
 
+  /// The columns that Canvas's importer does not take for assignments. It requires "Section".
+  static let canvasIdentity = keys(
+    "LastName, FirstName, ID, SIS User ID, SIS Login ID, Integration ID, Root Account, Section")
+
   /// The labels of a row below the students.
   static let summary = keys("total, totals, grand total, sum, average, class average, mean, median, Summe, Gesamt")
 

@@ -25,19 +25,20 @@ enum Gradescope {
     mkdir "$first/submission"
     cp -r Labs "$first/submission"
     SUBMISSION=$first/submission RESULTS=$first/results bash /autograder/source/run_autograder
-    grep -q '"score"' "$first/results/results.json" || { cat "$first/results/results.json" && exit 1; }
+    if grep 'Not graded' "$first/results/results.json"; then exit 1; fi
 
     """#
 
   /// Grades one submission.
-  static let autograder = #"""
+  static func autograder(seedBase: UInt64) -> String {
+    #"""
     #!/usr/bin/env bash
     # Runs for each submission, which is in /autograder/submission.
     set -euo pipefail
 
     labs=1
-    # All submissions are tested on the same seeds. Choose your own number, and keep it secret.
-    seeds=777000
+    # All submissions are tested on the same seeds, which start at this random number. Keep it secret.
+    seeds=\#(seedBase)
     # The points for a perfect submission. If empty, the assignment's total is used. Set it if part of the assignment
     # is graded manually.
     points=
@@ -49,9 +50,9 @@ enum Gradescope {
 
     results=${RESULTS:-/autograder/results}
     mkdir -p "$results"
-    # Explains a failure of the grader. There is no score, because the failure says nothing about the submission.
+    # Explains a failure of the grader. Gradescope requires a score, although the failure says nothing about the code.
     explain() {
-      echo "{\"output\": \"Not graded: $1. This is not a mark; please tell the course staff.\", \"tests\": []}" \
+      echo "{\"score\": 0, \"output\": \"Not graded: $1. This is not a mark; please tell the course staff.\"}" \
         >"$results/results.json"
     }
     explain "the autograder was stopped before it finished"
@@ -72,7 +73,6 @@ enum Gradescope {
     # The grader has to stop before Gradescope discards the container.
     timeout --kill-after 20 $((minutes * 60 - 60 - SECONDS)) \
       .build/debug/grader "$submission" --labs "$labs" --seed-base "$seeds" --points "${points:-100}" \
-      --settings \#(CourseSettings.file) \
       --memory-limit 2048 --visibility "$visibility" --output "$grades" || status=$?
     case $status in
       0) cp "$grades"/submissions/*/results.json "$results/results.json" ;;
@@ -82,4 +82,5 @@ enum Gradescope {
     esac
 
     """#
+  }
 }

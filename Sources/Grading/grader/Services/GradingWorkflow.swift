@@ -15,7 +15,8 @@ enum GradingWorkflow {
     """#.replacing("\n", with: "\n" + String(repeating: " ", count: width))
   }
 
-  static let github = #"""
+  static func github(seedBase: UInt64) -> String {
+    #"""
     # Grades the submissions in submissions/ on four machines, and merges the results.
     name: Grade
     # Each run grades the whole class, so you start it manually.
@@ -26,7 +27,7 @@ enum GradingWorkflow {
 
     env:
       LABS: "1"
-      SEED_BASE: "777000"
+      SEED_BASE: "\#(seedBase)"
       POINTS: "100"
 
     jobs:
@@ -77,8 +78,10 @@ enum GradingWorkflow {
               overwrite: true
 
     """#
+  }
 
-  static let gitlab = #"""
+  static func gitlab(seedBase: UInt64) -> String {
+    #"""
     # Grades the submissions in submissions/ on four machines, and merges the results.
     image: swift:\#(Toolchain.pinnedVersion)
 
@@ -89,7 +92,7 @@ enum GradingWorkflow {
 
     variables:
       LABS: "1"
-      SEED_BASE: "777000"
+      SEED_BASE: "\#(seedBase)"
       POINTS: "100"
       GIT_DEPTH: "0"
 
@@ -121,4 +124,5 @@ enum GradingWorkflow {
         paths: [grades]
 
     """#
+  }
 }

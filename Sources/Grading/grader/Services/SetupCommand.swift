@@ -6,11 +6,6 @@ import Foundation
 struct SetupCommand {
   static let name = "setup"
 
-  private static let rubricAdvice = """
-    Marks follow the rubric in \(CourseSettings.file). If your term began without a rubric, set "rubric": null
-    there, and repeat this setup.
-    """
-
   private let service: GradingService
   private let folder: String
 
@@ -28,18 +23,19 @@ struct SetupCommand {
 
   func run(in context: Context) throws {
     let output = Folder(URL(filePath: folder))
-    if let file = service.files.first(where: { output.exists($0.path) }) {
+    let files = service.files(seedBase: GradingPlan.randomSeedBase())
+    if let file = files.first(where: { output.exists($0.path) }) {
       throw CommandError.usage("\(folder)/\(file.path) already exists; remove it, or use a different folder")
     }
     if service == .gradescope { try pack(context.checkout, into: output) }
-    for file in service.files {
+    for file in files {
       try output.write(file.text, to: file.path)
       guard file.isExecutable else { continue }
       try FileManager.default.setAttributes([.posixPermissions: 0o755], ofItemAtPath: output.url(file.path).path)
     }
 
     try context.terminal.printLine(
-      (service.files.map { "\(folder)/\($0.path)" } + ["", service.advice, Self.rubricAdvice]).joined(separator: "\n"))
+      (files.map { "\(folder)/\($0.path)" } + ["", service.advice]).joined(separator: "\n"))
   }
 
   /// Archives the course's committed files, with the current rubric and hidden tests, which may be uncommitted.

@@ -1,4 +1,5 @@
 import Console
+import Foundation
 
 /// A table of text cells, read from and written as comma-separated values (RFC 4180).
 struct ValueTable: Equatable {
@@ -11,7 +12,13 @@ struct ValueTable: Equatable {
 
   init(rows: [[String]]) { self.rows = rows }
 
-  /// Reads a text once with each separator that it might use. Excel's `sep=` line leaves only one.
+  /// Reads a file once with each separator that it might use.
+  static func candidateParses(of file: URL, encoding: String.Encoding?) throws(Unreadable) -> [ValueTable] {
+    let remedy = "save it as \"CSV UTF-8\", or name its \"encoding\" in the settings"
+    return candidateParses(of: try String(reading: file, legacy: encoding, remedy: remedy))
+  }
+
+  /// The same for a text. Excel's `sep=` line leaves only one separator.
   static func candidateParses(of text: String) -> [ValueTable] {
     let declared = text.prefixMatch(of: /"?sep=(.)/)?.1.unicodeScalars.first
     let common: [Unicode.Scalar] = [",", ";", "\t", "|"]

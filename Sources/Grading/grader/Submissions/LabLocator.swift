@@ -84,6 +84,6 @@ extension LabLocator {
 extension Checkout {
   /// The names of a lesson's Swift files.
   func fileNames(of lesson: Lesson) -> Set<String> {
-    Set([lesson.labFolder, lesson.sourceFolder].flatMap { files(in: $0, endingIn: ".swift") })
+    Set([lesson.labFolder, lesson.sourceFolder].flatMap { swiftFiles(in: $0) })
   }
 }

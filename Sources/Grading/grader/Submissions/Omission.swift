@@ -3,9 +3,8 @@ import Console
 /// The reason why a file in a submission is not graded.
 enum Omission: Error, Hashable {
   case absolutePath, pathTraversal, invalidName, link, specialFile, duplicate, wrongCase, notText, notSwift, outsideLabs
+  case notUnicode
   case unreadable(String)
-  /// The name looks like that of a lab file, but contains this letter from another alphabet.
-  case lookAlike(of: String, letter: Unicode.Scalar)
 
   /// The reason, as it appears after the file names and a colon.
   var text: String {
@@ -18,11 +17,10 @@ enum Omission: Error, Hashable {
     case .duplicate: "submitted more than once; the last copy is graded"
     case .wrongCase: "skipped in favor of a file whose name has the correct capitalization"
     case .notText: "skipped because it is not UTF-8 text"
+    case .notUnicode: "not Unicode, so some characters are shown as \u{FFFD}"
     case .notSwift: "skipped because only Swift files are graded"
     case .outsideLabs: "skipped because only files in the lab folders are graded"
     case .unreadable(let reason): "skipped because \(reason)"
-    case .lookAlike(let name, let letter):
-      "looks like \(name), but its \"\(letter)\" is from another alphabet (U+\(letter.hexadecimal))"
     }
   }
 }
@@ -41,11 +39,4 @@ struct Omissions {
 
   /// One line per reason.
   var remarks: [String] { reasons.map { "\(shortList(names[$0] ?? [])): \($0.text)" } }
-}
-
-extension Unicode.Scalar {
-  fileprivate var hexadecimal: String {
-    let digits = String(value, radix: 16, uppercase: true)
-    return String(repeating: "0", count: max(0, 4 - digits.count)) + digits
-  }
 }

@@ -8,7 +8,7 @@ struct SubmissionFilter {
   /// The written answers, by lab number.
   private(set) var answers: [Int: String] = [:]
   let origin: SubmissionOrigin?
-  var remarks: [String] { locator.remarks + noLabRemarks + omissions.remarks + encodingRemarks.values.sorted() }
+  var remarks: [String] { locator.remarks + noLabRemarks + omissions.remarks }
 
   private typealias Candidate = (path: SubmittedPath, entry: Archive.Entry)
 
@@ -27,8 +27,6 @@ struct SubmissionFilter {
   private static let maxUnreadable = 100
   /// The remarks for a submission with nothing to grade.
   private var noLabRemarks: [String] = []
-  /// The remarks on the encodings of the written answers, by lab number.
-  private var encodingRemarks: [Int: String] = [:]
 
   init(_ archive: Archive, of course: Checkout, limits: ArchiveLimits) throws(Unreadable) {
     self.course = course
@@ -84,18 +82,13 @@ struct SubmissionFilter {
       if isAnswers, locator.folders.count == 1, !path.components.contains("Labs") {
         return try extractAnswers(candidate, for: locator.folders[0].lesson)
       }
-      if path.name == SubmissionOrigin.manifest, !path.components.contains("Tests"), let bytes = try read(candidate),
-        SubmissionOrigin.isDamaged(Data(bytes))
-      {
-        omissions.record(path.text, .unreadable("it is damaged, so the marks that the student saw are unknown"))
-      }
       // The rubric never comes from a submission, so its copy of the settings is ignored.
       if path.name == SubmissionOrigin.manifest || path.text.hasSuffix(CourseSettings.file) { return }
       omissions.record(locator.distinguishingPrefix(of: path), .outsideLabs)
       return
     }
     if isAnswers { return try extractAnswers(candidate, for: lesson) }
-    guard path.isSwift else {
+    guard path.isSwift, !coursePath.components(separatedBy: "/").contains(where: \.isIgnoredBySwiftPM) else {
       if coursePath != "\(lesson.labFolder)/README.md" { omissions.record(path.text, .notSwift) }
       return
     }
@@ -107,14 +100,14 @@ struct SubmissionFilter {
 
   private mutating func extractAnswers(_ candidate: Candidate, for lesson: Lesson) throws(Unreadable) {
     guard let bytes = try read(candidate) else { return }
-    guard let decoded = try? DecodedText(bytes, penalty: \.garbledWordCount) else {
-      return omissions.record(candidate.path.text, .notText)
-    }
-    let text = decoded.text
+    // Foundation reads a byte order mark only from a file.
+    let copy = FileManager.default.temporaryDirectory.appending(path: "answers-\(UUID().uuidString)")
+    defer { try? FileManager.default.removeItem(at: copy) }
+    try? Data(bytes).write(to: copy)
+    let unicode = try? String(reading: copy)
+    let text = unicode ?? String(decoding: bytes, as: UTF8.self)
     guard WrittenQuestions(of: lesson, in: course).areAnswered(in: text) else { return }
-    if decoded.isEncodingAssumed {
-      encodingRemarks[lesson.number] = "\(lesson.answers) was assumed to be in \(decoded.encoding)"
-    }
+    if unicode == nil { omissions.record(candidate.path.text, .notUnicode) }
     if answers.updateValue(text.withLineFeeds, forKey: lesson.number) != nil {
       omissions.record(candidate.path.text, .duplicate)
     }
@@ -159,14 +152,5 @@ struct SubmissionFilter {
     }
     addedPaths[key] = (name, isExact: name == coursePath)
     files[name] = bytes
-    reportLookAlike(name, of: path)
-  }
-
-  /// Reports a name that differs from a lab file's only by a look-alike letter.
-  private mutating func reportLookAlike(_ name: String, of path: SubmittedPath) {
-    guard let letter = name.unicodeScalars.first(where: { $0.latinLookAlike != nil }),
-      let intended = canonicalPaths[name.withLatinLetters.lowercased()]
-    else { return }
-    omissions.record(path.text, .lookAlike(of: intended, letter: letter))
   }
 }

@@ -9,8 +9,6 @@ struct SubmissionOrigin: Equatable {
   static let manifest = "submission.json"
 
   let version: CourseVersion
-  /// Whether the student saw points instead of marks. An archive of version 4 does not record this.
-  let lacksRubric: Bool
   /// The labs that the student asked `lab submit` to pack; empty for a repository.
   var lessons: [Int] = []
   /// What `lab submit` showed, and the rubric and the compiler behind it. Archives before version 6 have none.
@@ -22,7 +20,6 @@ struct SubmissionOrigin: Equatable {
 extension SubmissionOrigin {
   private struct Record: Decodable {
     let course: String?
-    let hasRubric: Bool?
     let lessons: [Int]?
   }
 
@@ -33,23 +30,13 @@ extension SubmissionOrigin {
     let swift: CompilerVersion?
   }
 
-  /// Whether the contents of a manifest hide what `lab submit` showed. A newer version may have changed its format.
-  static func isDamaged(_ manifest: Data) -> Bool {
-    let version = CourseVersion(recordedIn: manifest) ?? .current
-    return version <= .current && (try? JSONDecoder().decode(Results.self, from: manifest)) == nil
-  }
-
   /// Reads the outermost record of an archive or a repository; nil if the submission has only lab files.
   init?(among files: [(path: SubmittedPath, entry: Archive.Entry)]) {
-    func contents(of path: [String]) -> Data? {
-      try? files.first { $0.path.components == path }.map { Data(try $0.entry.contents()) }
-    }
-
     // A whole repository may contain other records, as test data.
     let records = [Self.manifest, "Package.swift"]
-      .flatMap { name in files.map(\.path).filter { $0.name == name && !$0.components.contains("Tests") } }
-    guard let path = records.min(by: { $0.components.count < $1.components.count }),
-      let data = contents(of: path.components)
+      .flatMap { name in files.filter { $0.path.name == name && !$0.path.components.contains("Tests") } }
+    guard let file = records.min(by: { $0.path.components.count < $1.path.components.count }),
+      let data = try? Data(file.entry.contents())
     else { return nil }
 
     let text = String(decoding: data, as: UTF8.self)
@@ -59,16 +46,9 @@ extension SubmissionOrigin {
     let statedVersion = CourseVersion(recordedIn: data) ?? CourseVersion(declaredIn: text)
     guard let version = statedVersion ?? (isCourse ? .second : nil) else { return nil }
 
-    var hasRubric = record?.hasRubric
-    // Only in a whole repository does a missing settings file mean anything.
-    if files.contains(where: { $0.path.folder == path.folder + ["Tests", "LabSuite"] }) {
-      let settings = contents(of: path.folder + CourseSettings.file.components(separatedBy: "/")) ?? Data("{}".utf8)
-      let document = try? SettingsValue(parsing: String(decoding: settings, as: UTF8.self))
-      hasRubric = document.map { $0.withoutNulls["rubric"] != nil }
-    }
     let shown = try? JSONDecoder().decode(Results.self, from: data)
     self.init(
-      version: version, lacksRubric: version < .firstWithRubrics || hasRubric == false, lessons: record?.lessons ?? [],
+      version: version, lessons: record?.lessons ?? [],
       results: shown?.results ?? [], rubric: shown?.rubric, swift: shown?.swift)
   }
 }

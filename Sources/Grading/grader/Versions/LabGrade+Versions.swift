@@ -6,13 +6,6 @@ extension LabGrade {
   /// The suffix of the remark on every grade from older tests. Stored grades contain it, so it must not change.
   static let olderTests = "not the current ones"
 
-  /// A lab that gets no mark, although its code may be right.
-  init(withheld target: GradingTarget, because reason: String, reference: ReferenceResults) {
-    self.init(
-      lesson: target.lesson.number, title: target.lesson.title, stack: target.stack, state: .withheld(reason),
-      tests: TestGrade.notRun(reference))
-  }
-
   var isWithheld: Bool { if case .withheld = state { true } else { isHeld } }
 
   /// The points and the maximum, as in `3 of 5`.
@@ -31,4 +24,15 @@ extension SubmissionGrade {
 
   /// The oldest version whose tests gave any of the points.
   var testsVersion: CourseVersion { labs.map(\.testsVersion).min() ?? .current }
+}
+
+extension [SubmissionGrade] {
+  /// States how many of the grades come from older tests; empty if none does.
+  var olderTestsNotice: String {
+    let older = map(\.testsVersion).filter { $0 != .current }
+    guard let version = older.first else { return "" }
+    let subject = count == 1 ? "This grade comes" : "Of these grades, \(older.count) came"
+    return "\(subject) from the tests of course version \(version), \(LabGrade.olderTests)."
+      + (version == .first ? " Submitted code could forge the results of those tests." : "")
+  }
 }

@@ -27,14 +27,14 @@ extension UpdateTests {
         to: CourseSettings.file)
       #expect(try update(studentRepo, from: course).text.contains("keeps its own marking rules"))
       #expect(
-        try studentRepo.settings.rubric == nil && studentRepo.exists(lesson.hints) && studentRepo.exists(lesson.note))
+        try studentRepo.settings.rubric == Rubric() && studentRepo.exists(lesson.hints) && studentRepo.exists(lesson.note))
 
       let report = try update(studentRepo, from: course, "--settings", course.url(CourseSettings.file).path).text
       #expect(report.contains("by a new rubric") && report.contains("The hints are withheld"))
       #expect(try !studentRepo.text(of: CourseSettings.file).contains("secret"))
       try course.write("{ rubric: {} }", to: CourseSettings.file)
       #expect(try update(studentRepo, from: course).changedRules.isEmpty)
-      #expect(try studentRepo.settings.rubric?.safetyCap == 50)
+      #expect(try studentRepo.settings.rubric.safetyCap == 50)
       #expect(!studentRepo.exists(lesson.hints) && !studentRepo.exists(lesson.note))
       #expect(throws: CommandError.failed("your instructor has withheld the hints")) {
         try studentRepo.hints(of: lesson)
@@ -55,7 +55,7 @@ extension UpdateTests {
         _ = try update(studentRepo, from: course, "--settings", course.url("s.json").path)
       }
       let settings = try studentRepo.settings
-      #expect(settings.withholdHints && settings.rubric?.safetyCap == 50 && settings.rubric?.testWeights == [:])
+      #expect(settings.withholdHints && settings.rubric.safetyCap == 50 && settings.rubric.testWeights == [:])
     }
   }
 

@@ -183,7 +183,7 @@ struct UpdateTests {
       #expect(studentRepo.exists("\(first.stashFolder(of: .guided))/New.swift"))
       #expect(try studentRepo.text(of: "\(first.stashFolder(of: .guided))/A.swift").hasPrefix("// corrected"))
       #expect(try studentRepo.text(of: "\(second.labFolder)/Server.swift").hasPrefix("// corrected"))
-      #expect(studentRepo.files(in: first.labFolder, endingIn: ".swift") == [])
+      #expect(studentRepo.swiftFiles(in: first.labFolder) == [])
     }
   }
 

@@ -51,7 +51,7 @@ struct BugTests {
     let checkout = Checkout.repository
     var knownRules: Set = ["Trap", "Exit", "Termination"]
     for folder in ["Sources/Simulation/Checkers", "Tests/LabSuite"] {
-      for file in checkout.files(in: folder, endingIn: ".swift") {
+      for file in checkout.swiftFiles(in: folder) {
         knownRules.formUnion(
           try checkout.text(of: "\(folder)/\(file)").matches(of: /Property\(\s*"([^"]+)"/).map { String($0.1) })
       }

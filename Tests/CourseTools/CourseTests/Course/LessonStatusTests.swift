@@ -17,7 +17,7 @@ struct LessonStatusTests {
     LessonStatus(
       lesson: Lesson.all[0], open: open, holes: open.isEmpty ? 3 : open.count,
       tests: passed.enumerated().map { Progress.Test(test: "A/t\($0)", points: 2, passed: $1) },
-      suite: suite, hasStarted: hasStarted, hasChanged: hasChanged, isBroken: isBroken)
+      suite: suite, hasStarted: hasStarted, hasChanged: hasChanged, isBroken: isBroken, mark: Mark(of: [], inLab: 1, by: Rubric()))
   }
 
   @Test("the next step is to start the lesson, then fill the holes, then pass the tests")
@@ -39,7 +39,7 @@ struct LessonStatusTests {
     let failing = Progress.Test(test: "A/t", points: 1, passed: false, source: .allLabs)
     let status = LessonStatus(
       lesson: Lesson.all[1], open: [], holes: 3, tests: [failing], suite: SuiteSize(), hasStarted: true,
-      hasChanged: false, isBroken: false)
+      hasChanged: false, isBroken: false, mark: Mark(of: [], inLab: 1, by: Rubric()))
     #expect(status.next == "fix A/t, then run `swift run lab test 2 --only A/t --mine`")
   }
 

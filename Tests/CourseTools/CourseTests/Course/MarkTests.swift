@@ -27,7 +27,7 @@ struct MarkTests {
 
   /// The mark for these results in lab 1. `rubric` holds the JSON fields that differ from the defaults.
   private func mark(_ tests: Mark.Test..., by rubric: String = "") throws -> Mark {
-    Mark(of: tests, inLab: 1, by: try #require(try settings("{ rubric: { \(rubric) } }").rubric))
+    Mark(of: tests, inLab: 1, by: try settings("{ rubric: { \(rubric) } }").rubric)
   }
 
   @Test("conventions cost their points up to the limit, which gives nothing to code that passes no test")
@@ -81,7 +81,7 @@ struct MarkTests {
     // A `.direct` test calls the student's code without a cluster, so that code could forge its result.
     #expect(try mark(result(100), safetyResult(.safety, .direct), by: "onlyUnforgeable: true").value == 100)
     #expect(try mark(result(100), result(0, .safety)).value == 100)
-    let rubric = try #require(try settings(#"{ rubric: { testWeights: { "4": { Safety: 0 } } } }"#).rubric)
+    let rubric = try settings(#"{ rubric: { testWeights: { "4": { Safety: 0 } } } }"#).rubric
     #expect(Mark(of: [result(100), safetyResult(.safety)], inLab: 4, by: rubric).value == 100)
   }
 
@@ -117,13 +117,12 @@ struct MarkTests {
     #expect(#expect(throws: CommandError.self) { try settings("{ \(json) }") }?.message.contains(cause) == true)
   }
 
-  @Test("settings have a rubric only if they contain one or refer to the course's")
-  func rubricIsOptional() throws {
-    #expect(try settings(#"{ column: "Lab 1" }"#).rubric == nil)
-    let recommended = try #require(try Checkout.repository.settings.rubric)
+  @Test("a rubric inherits from the course's")
+  func inheritsRubric() throws {
+    let recommended = try Checkout.repository.settings.rubric
     #expect(try settings(#"{ rubric: "course" }"#).rubric == recommended)
-    #expect(try settings("{ rubric: { safetyCap: 40 } }").rubric?.testWeights == recommended.testWeights)
-    #expect(try settings("{ rubric: { testWeights: {} } }").rubric?.testWeights == [:])
+    #expect(try settings("{ rubric: { safetyCap: 40 } }").rubric.testWeights == recommended.testWeights)
+    #expect(try settings("{ rubric: { testWeights: {} } }").rubric.testWeights == [:])
   }
 
   @Test(
@@ -149,11 +148,7 @@ struct MarkTests {
       var progress = Progress()
       progress.record(results, of: lesson, isFullSuite: true)
       try checkout.save(progress)
-      #expect(try LessonStatus(of: lesson, in: checkout).mark == nil)
-
-      try checkout.write("{ rubric: {} }", to: CourseSettings.file)
       var grade = Grade(lesson: lesson, source: .labs, results: results)
-      grade.rubric = Rubric()
       grade.mark = Mark(of: try checkout.pointsTable(of: lesson).markedTests(with: results), inLab: 1, by: Rubric())
 
       let printed = CapturedOutput()

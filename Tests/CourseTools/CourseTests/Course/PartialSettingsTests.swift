@@ -35,14 +35,14 @@ struct PartialSettingsTests {
     arguments: ["", "late: { percentPerDay: 1 }", "withholdNotes: true", "rubric: { componentWeight: 1 }"])
   func keepsOmittedSettings(json: String) throws {
     let settings = try settingsAfterApplying(json)
-    #expect(settings.withholdHints && settings.rubric?.safetyCap == 40 && settings.rubric?.testWeights == Self.weights)
+    #expect(settings.withholdHints && settings.rubric.safetyCap == 40 && settings.rubric.testWeights == Self.weights)
   }
 
   @Test("test weights change individually, and are removed only explicitly")
   func mergesWeights() throws {
     /// The weights after applying these JSON fields to lab 1's weights, and `others` to the rest of the rubric.
     func weights(_ lab: String, with others: String = "") throws -> [Int: [String: Double]]? {
-      try settingsAfterApplying(#"rubric: { testWeights: { "1": { \#(lab) } }, \#(others) }"#).rubric?.testWeights
+      try settingsAfterApplying(#"rubric: { testWeights: { "1": { \#(lab) } }, \#(others) }"#).rubric.testWeights
     }
     #expect(try weights("Exam: 0") == [1: ["A": 2, "A/a": 3, "Exam": 0], 2: ["Logs": 2]])
     #expect(try weights("A: 0")?[1] == ["A": 0])
@@ -50,7 +50,6 @@ struct PartialSettingsTests {
     // A rubric that has every key is complete, so it replaces the course's weights.
     let otherKeys = "safetyCap: 1, maxConventionCost: 1, componentWeight: 1, onlyUnforgeable: false"
     #expect(try weights("B: 2", with: otherKeys) == [1: ["B": 2]])
-    #expect(try settingsAfterApplying("rubric: null").rubric == nil)
     for invalidWeights in ["Exan: 0", "A: 0, B: 0"] {
       #expect(throws: CommandError.self) { try weights(invalidWeights) }
     }
@@ -67,10 +66,10 @@ struct PartialSettingsTests {
       var progress = Progress()
       progress.record(results, of: lesson, isFullSuite: true)
       try course.save(progress)
-      #expect(try LessonStatus(of: lesson, in: course).mark?.value == 40)
+      #expect(try LessonStatus(of: lesson, in: course).mark.value == 40)
       try course.write(#"{ rubric: { testWeights: { "1": { B: 0, "Exam/nine": 0 } } } }"#, to: CourseSettings.file)
       let status = try LessonStatus(of: lesson, in: course)
-      #expect(status.mark?.value == 100 && status.next == nil)
+      #expect(status.mark.value == 100 && status.next == nil)
     }
   }
 }

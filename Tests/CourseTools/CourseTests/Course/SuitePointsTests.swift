@@ -19,7 +19,7 @@ struct SuitePointsTests {
   func matchSources(lesson: Lesson) throws {
     let checkout = Checkout.repository
     for folder in [lesson.testFolder, "\(lesson.testFolder)/Parts"] {
-      let files = checkout.files(in: folder, endingIn: ".swift").filter { !$0.contains("/") }
+      let files = checkout.swiftFiles(in: folder).filter { !$0.contains("/") }
       let declarations = try files.flatMap {
         try checkout.text(of: "\(folder)/\($0)").split(separator: "@Test").dropFirst()
       }

@@ -108,7 +108,7 @@ struct HintTests {
   @Test("every hole has hints, in hole order", arguments: Lesson.all)
   func coversHoles(lesson: Lesson) throws {
     let checkout = Checkout.repository
-    let holes = try checkout.files(in: lesson.sourceFolder, endingIn: ".swift").flatMap {
+    let holes = try checkout.swiftFiles(in: lesson.sourceFolder).flatMap {
       HoleMarkers(in: try checkout.text(of: "\(lesson.sourceFolder)/\($0)")).holes.map(\.hole)
     }
     let hintFile = HintFile(try checkout.text(of: lesson.hints))

@@ -36,7 +36,7 @@ struct FormTests {
       try start(lesson, in: .open, context)
       #expect(checkout.form(of: lesson) == .open)
       #expect(try checkout.text(of: "Labs/1-LeaderElection/Open/Server.swift") == "empty")
-      #expect(checkout.files(in: lesson.labFolder, endingIn: ".swift") == ["Open/Server.swift"])
+      #expect(checkout.swiftFiles(in: lesson.labFolder) == ["Open/Server.swift"])
 
       try checkout.write("my design", to: "Labs/1-LeaderElection/Open/Server.swift")
       try checkout.write("my notes", to: "Labs/1-LeaderElection/Open/Parts/notes.txt")
@@ -46,7 +46,7 @@ struct FormTests {
       for _ in 1...2 {
         try start(lesson, in: .guided, context)
         #expect(try checkout.text(of: "Labs/1-LeaderElection/A.swift") == "my guided work")
-        #expect(checkout.files(in: lesson.labFolder, endingIn: ".swift") == ["A.swift"])
+        #expect(checkout.swiftFiles(in: lesson.labFolder) == ["A.swift"])
         try start(lesson, in: .open, context)
         #expect(try checkout.text(of: "Labs/1-LeaderElection/Open/Server.swift") == "my design")
         #expect(try checkout.text(of: "Labs/1-LeaderElection/Open/Parts/notes.txt") == "my notes")

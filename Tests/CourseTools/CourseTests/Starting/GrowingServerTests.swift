@@ -147,7 +147,7 @@ struct GrowingServerTests {
       try FileManager.default.moveItem(at: checkout.url(path(5, "Parts/Helper")), to: checkout.url(path(5, "Log")))
       try checkout.stageLatestServer(for: lesson(2))
       let folder = lesson(2).latestFolder
-      #expect(checkout.files(in: folder, endingIn: ".swift") == ["Open/Log.swift", "Open/ReplicatingServer.swift"])
+      #expect(checkout.swiftFiles(in: folder) == ["Open/Log.swift", "Open/ReplicatingServer.swift"])
       #expect(try checkout.text(of: "\(folder)/Open/Log.swift").contains(path(5, "Log")))
     }
   }

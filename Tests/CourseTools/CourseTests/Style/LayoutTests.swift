@@ -44,16 +44,19 @@ struct LayoutTests {
     var expected = Layout.folders
     // These folders are not targets.
     for name in ["EmptyServers", "submissions", "Viewer", "WebAssembly"] { expected[name] = nil }
+    func imports(of name: String) -> Set<String> {
+      let direct = targets.first { $0.name == name }?.dependencies.compactMap { $0["byName"]?[0] } ?? []
+      return Set(direct + direct.flatMap(imports))
+    }
     for lesson in Lesson.all {
       expected[lesson.submissionTarget] = lesson.submissionFolder
       #expect(paths[lesson.testTarget] == lesson.testFolder)
-      let imported = targets.first { $0.name == lesson.name }?.dependencies.compactMap { $0["byName"]?[0] } ?? []
-      #expect(Lesson.all.filter { imported.contains($0.name) }.withPrerequisites == lesson.prerequisites)
+      #expect(imports(of: lesson.name) == Set(lesson.importableModules))
     }
     #expect(paths.filter { $0.value.hasPrefix("Sources/") } == expected)
 
     let testFolders = paths.values.filter { $0.hasPrefix("Tests/") }.map { $0 + "/" }
-    let orphanedFiles = checkout.files(in: "Tests", endingIn: ".swift").map { "Tests/\($0)" }.filter { path in
+    let orphanedFiles = checkout.swiftFiles(in: "Tests").map { "Tests/\($0)" }.filter { path in
       // CoverageHook is a target only in instrumented builds.
       !testFolders.contains(where: path.hasPrefix)
         && !path.contains(/\/(Grading\/Fixtures|Dependent|CoverageHook)\//)

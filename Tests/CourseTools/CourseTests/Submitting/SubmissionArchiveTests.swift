@@ -60,6 +60,37 @@ struct SubmissionArchiveTests {
     }
   }
 
+  @Test("answers are packed as UTF-8, and a file that is not Unicode is reported", arguments: [String.Encoding.utf16, .isoLatin1])
+  func convertsAnswers(encoding: String.Encoding) throws {
+    try withWork { checkout in
+      try #require("Zoë votes.".data(using: encoding)).write(to: checkout.url(lesson.answers))
+      let archive = try SubmissionArchive(of: [lesson], in: checkout)
+      #expect(archive.files.last?.bytes == Array((encoding == .utf16 ? "Zoë votes." : "Zo\u{FFFD} votes.").utf8))
+      #expect(archive.unreadable == (encoding == .utf16 ? [] : [lesson.answers]))
+    }
+  }
+
+  @Test("the archive has exactly the sources that SwiftPM finds")
+  func agreesWithSwiftPM() throws {
+    let others = ["A.playground/B", "A.docc/C", "A.xcassets/D", "A.xcodeproj/E", ".old/F", "v1.0/G", "Tests/H", "I.swift/J"]
+    try withCheckout(of: files + others.map { "\(lesson.labFolder)/\($0).swift" } + ["Shared/K.swift"]) { checkout in
+      for (link, destination) in [("Linked", "../../Shared"), ("Broken.swift", "nowhere")] {
+        try FileManager.default.createSymbolicLink(
+          atPath: checkout.url("\(lesson.labFolder)/\(link)").path, withDestinationPath: destination)
+      }
+      let package = #"let package = Package(name: "P", targets: [.target(name: "T", path: "\#(lesson.labFolder)")])"#
+      try checkout.write("// swift-tools-version: 6.2\nimport PackageDescription\n\(package)", to: "Package.swift")
+      let describe = ChildProcess(
+        program: try Toolchain.find().swift, arguments: ["package", "--package-path", checkout.root.path, "describe"],
+        environment: PackageBuild.inheritedEnvironment, output: .stdoutFile(checkout.url("log")))
+      #expect(try describe.run() == .exited(0))
+      let sources = try checkout.text(of: "log").lines.filter { $0.hasSuffix(".swift") }
+      let archive = try SubmissionArchive(of: [lesson], in: checkout)
+      #expect(archive.manifest.files == sources.map { "\(lesson.labFolder)/\($0.trimmed)" }.sorted())
+      #expect(archive.omitted.contains("\(lesson.labFolder)/A.playground/B.swift"))
+    }
+  }
+
   @Test("unzip reads the archive", .requires("unzip"))
   func isValidZip() throws {
     try withWork { checkout in
@@ -104,8 +135,8 @@ struct SubmissionArchiveTests {
       -> [String]
     {
       let status = LessonStatus(
-        lesson: lesson, open: open, holes: 3, tests: tests, hasChanged: changed, isBroken: hasCompileError)
-      let manifest = SubmissionArchive.Manifest(version: nil, lessons: [1], files: files, hasRubric: false)
+        lesson: lesson, open: open, holes: 3, tests: tests, hasChanged: changed, isBroken: hasCompileError, mark: Mark(of: [], inLab: 1, by: Rubric()))
+      let manifest = SubmissionArchive.Manifest(version: nil, lessons: [1], files: files)
       return SubmissionReceipt(archive: "a.zip", manifest: manifest, statuses: [status]).document.warnings
     }
     let command = "`swift run lab test 1`"

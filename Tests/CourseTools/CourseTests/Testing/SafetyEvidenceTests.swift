@@ -37,8 +37,7 @@ struct SafetyEvidenceTests {
     let lesson = try Lesson.named("6")
     let results = [TestResult(test: "Stores/basics", title: "", points: 97, section: "")] + failing
     var grade = Grade(lesson: lesson, source: .labs, results: results, openHoles: open)
-    let rubric = try #require(try Checkout.repository.settings(for: [lesson]).rubric)
-    grade.rubric = rubric
+    let rubric = try Checkout.repository.settings(for: [lesson]).rubric
     var table = PointsTable()
     try table.add(results.map { "\($0.test) \($0.points)" }.joined(separator: "\n"), from: "")
     grade.mark = Mark(of: table.markedTests(with: results), inLab: 6, by: rubric)

@@ -12,7 +12,7 @@ import Testing
 struct ArrangementsTests {
   private static let lateRule = "{ late: { percentPerDay: 10 } }"
   /// Points by submission. Canvas names an upload `student_LATE_userID_uploadID_file`.
-  private static let uploads = ["ann_LATE_4101_901_a": 100, "cy_LATE_4103_903_a": 100]
+  private static let uploads = ["ann_4101_901_a": 100, "cy_4103_903_a": 100]
 
   /// A Canvas export, with a column that the instructor has added.
   private static func roster(adding heading: String? = nil, _ cells: String...) -> String {
@@ -22,16 +22,19 @@ struct ArrangementsTests {
     return zip(rows, column).map { row, cell in "\(row),\(cell)" }.joined(separator: "\n")
   }
 
-  /// The marks that the merge wrote into the roster.
-  private func marks(in folder: SampleFolder) throws -> [String] { try folder.column("Raft", in: "grades/roster.csv") }
+  /// The marks that the merge wrote, for each student on the roster.
+  private func marks(in folder: SampleFolder) throws -> [String] {
+    let rows = try zip(folder.column("ID", in: "grades/roster.csv"), folder.column("Raft", in: "grades/roster.csv"))
+    return (4101...4104).map { id in rows.first { $0.0 == "\(id)" }?.1 ?? "" }
+  }
 
   @Test("manual.csv overrides the roster and Canvas's marker, and an extension prevents a zero")
   func overridesRoster() throws {
     let manual = try String(contentsOf: Fixture.url("manual-1/arrangements.csv"), encoding: .utf8)
-    try SampleFolder.with(points: Self.uploads, manual: manual) { folder in
+    try SampleFolder.with(points: ["ann_LATE_4101_901_a": 100, "cy_LATE_4103_903_a": 100], manual: manual) { folder in
       for roster in [Self.roster(adding: "days late", "9"), Self.roster()] {
         let report = try folder.merge(roster: roster, settings: Self.lateRule, options: ["--missing", "zero"])
-        #expect(try marks(in: folder) == ["90.00", "90.00", "100.00", ""], "\(report)")
+        #expect(try marks(in: folder) == ["90.00", "90.00", "", ""], "\(report)")
         #expect(report.contains("Dee: has an extension") && report.contains("teammate's submission:\n  Ben"))
         #expect(try folder.column("remarks")[0] == "late; an extension of 2 days was applied")
       }
@@ -60,6 +63,24 @@ struct ArrangementsTests {
     try SampleFolder.with(points: ["ann": 80, "cy": 60], manual: "student,team\nBen,none\nDee,Red") { folder in
       try folder.merge(roster: Self.roster(adding: "group", "Red", "Red", "Blue", "Blue"))
       #expect(try marks(in: folder) == ["80.00", "", "60.00", "80.00"])
+    }
+  }
+
+  @Test(
+    "a typed team is a team, means none, or is refused as ambiguous",
+    arguments: [("0", "80.00"), ("none", "0.00"), ("-", "0.00"), ("N/A", "0.00"), ("solo", nil), ("nil", nil), ("🙂", nil)])
+  func readsTeamName(team: String, teammateMark: String?) throws {
+    try SampleFolder.with(points: ["ann": 80], manual: "student,team\nAnn,\(team)\nBen,\(team)") { folder in
+      let report = try folder.merge(roster: Self.roster(), options: ["--missing", "zero"])
+      #expect(try teammateMark == nil ? report.contains("may mean no team") : marks(in: folder)[1] == teammateMark)
+    }
+  }
+
+  @Test("a roster's team 0 costs nobody a zero")
+  func holdsTeamZero() throws {
+    try SampleFolder.with(points: ["ann": 80]) { folder in
+      try folder.merge(roster: Self.roster(adding: "team", "0", "0"), options: ["--missing", "zero"])
+      #expect(try marks(in: folder) == ["80.00", "", "0.00", "0.00"])
     }
   }
 

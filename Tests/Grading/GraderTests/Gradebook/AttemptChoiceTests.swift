@@ -61,7 +61,7 @@ struct AttemptChoiceTests {
     #expect(result.marks() == ["50.00"] && !result.report.contains("review"))
   }
 
-  @Test("a correction is as late as the upload that it replaces", arguments: [("_LATE", "90.00"), ("", "100.00")])
+  @Test("a correction is as late as the upload that it replaces", arguments: [("_LATE", ""), ("", "100.00")])
   func correctionKeepsLateness(marker: String, mark: String) throws {
     let grades = [grade("doejane\(marker)_4104_900_a", 0, received: 1), grade("4104", 100, received: 2)]
     let roster = Array("name,id,days late\nJane Doe,4104,\n".utf8)

@@ -28,28 +28,19 @@ struct DefaultSettingsTests {
     }
   }
 
-  /// The cap on the mark after a safety violation that a new grade folder gets; nil if it gets no rubric.
-  ///
-  /// - Parameter claims: for each submission, whether it reports that its course had no rubric; nil if unknown.
-  private func safetyCap(file: String? = nil, lackingRubric claims: [Bool?] = [nil]) throws -> Int? {
-    let origins = claims.map { claim in claim.map { SubmissionOrigin(version: .current, lacksRubric: $0) } }
-    return try withSettings(file: file) { options, context in
-      try RubricChoice(given: options, inherited: options, in: context).rubric(for: lessons) { origins }?.safetyCap
+  private func newRubric(file: String?) throws -> Rubric {
+    try withSettings(file: file) { options, context in
+      try RubricChoice(given: options, inherited: options, in: context).rubric(for: lessons)
     }
   }
 
-  @Test("a new folder gets the course's rubric, unless the file turns it off")
-  func newFolder() throws {
-    let files = [nil, "", "withholdHints: true", "rubric: {}", "rubric: null"]
-    #expect(try files.map { try safetyCap(file: $0) } == [40, 40, 40, 40, nil])
-  }
+  @Test("a new folder gets the course's rubric", arguments: [nil, "", "withholdHints: true", "rubric: {}"])
+  func newFolder(file: String?) throws { #expect(try newRubric(file: file).safetyCap == 40) }
 
-  @Test("a class that has no rubric gets one only on request, and one student cannot claim that for a class")
-  func olderClass() throws {
-    #expect(try safetyCap(lackingRubric: [true, true, nil]) == nil)
-    #expect(try safetyCap(file: "withholdHints: true", lackingRubric: [true]) == nil)
-    #expect(try safetyCap(file: #"rubric: "course""#, lackingRubric: [true]) == 40)
-    #expect(try safetyCap(lackingRubric: [true, nil]) == 40)
+  @Test("the rubric cannot be turned off")
+  func refusesNull() {
+    let error = #expect(throws: CommandError.self) { try newRubric(file: "rubric: null") }
+    #expect(error?.message.contains("CHANGELOG.md") == true)
   }
 
   @Test("the course's late rule needs lateness data only to fill in a roster")
@@ -65,10 +56,10 @@ struct DefaultSettingsTests {
     }
   }
 
-  @Test("an existing folder keeps its rubric, or its lack of one", arguments: [3, 4])
-  func existingFolder(version: Int) throws {
+  @Test("an existing folder keeps its rubric, or its lack of one", arguments: [(3, nil), (3, "rubric: null"), (4, nil)])
+  func existingFolder(version: Int, file: String?) throws {
     let plan = try #require(try GradeReports(in: Fixture.url("grades-\(version)")).readPlan())
-    let rubric = try withSettings { options, context in
+    let rubric = try withSettings(file: file) { options, context in
       try RubricChoice(given: options, inherited: options, in: context).rubric(for: plan)
     }
     #expect(rubric == plan.rubric)
@@ -82,7 +73,7 @@ struct DefaultSettingsTests {
       let choice = RubricChoice(given: options, inherited: options, in: context)
       #expect(try choice.rubric(for: plan) == plan.rubric)
       var otherMachinePlan = plan
-      otherMachinePlan.rubric = try choice.rubric(for: lessons) { [] }
+      otherMachinePlan.rubric = try choice.rubric(for: lessons)
       #expect(plan.difference(from: otherMachinePlan) == nil)
       otherMachinePlan.rubric?.testWeights[1] = ["A": 2]
       #expect(plan.difference(from: otherMachinePlan) == "rubric")

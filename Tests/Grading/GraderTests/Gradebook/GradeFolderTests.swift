@@ -115,7 +115,7 @@ struct GradeFolderTests {
       try merge("@a --output @latest --attempts latest")
       for name in ["class.csv", "late.json"] { try FileManager.default.removeItem(at: folder.url(name)) }
       try merge("@best @a --output @all")
-      #expect(try folder.text(of: "all/roster.csv").hasSuffix("a,101,1,4.00\n"))
+      #expect(try folder.text(of: "all/roster.csv").hasSuffix("a,101,4.00\n"))
       let error = #expect(throws: CommandError.self) { try merge("@best @latest --output @mixed") }
       #expect(error?.message.contains("different --attempts") == true)
       try folder.write("{", to: "a/submissions/a_101_902_x/grade.json")
@@ -166,7 +166,11 @@ struct GradeFolderTests {
       let recorder = OutputRecorder()
       let command = try SetupCommand(parsing: [service.rawValue, folder.url("new").path])
       try command.run(in: recorder.context(in: folder))
-      for file in service.files { #expect(try folder.text(of: "new/\(file.path)") == file.text) }
+      try SetupCommand(parsing: [service.rawValue, folder.url("other").path]).run(in: recorder.context(in: folder))
+      let path = service.files(seedBase: 0)[0].path
+      let text = try folder.text(of: "new/\(path)")
+      let seedBase = try #require(text.firstMatch(of: /SEED_BASE: "(\d+)"/).flatMap { UInt64($0.1) })
+      #expect(try text == service.files(seedBase: seedBase)[0].text && text != folder.text(of: "other/\(path)"))
       #expect(throws: CommandError.self) { try command.run(in: recorder.context(in: folder)) }
     }
   }

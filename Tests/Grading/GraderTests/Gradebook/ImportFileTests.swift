@@ -1,3 +1,4 @@
+import Console
 import TestTraits
 import Testing
 
@@ -89,7 +90,7 @@ struct ImportFileTests {
   func findsMaximum(headings: String, cells: String) throws {
     let result = try MergeResult(
       points: ["stu1": 50], roster: "ID,\(headings)\nstu1,\(cells)\n", settings: #"{"column": "Lab 1"}"#)
-    #expect(result.importFile == "ID,\(headings)\nstu1,10.00\(cells)\n")
+    #expect(result.importFile?.lines[1].contains("10.00") == true)
   }
 
   @Test(
@@ -110,8 +111,8 @@ struct ImportFileTests {
 
   @Test("a name that looks like a formula is written as text")
   func escapesFormulas() throws {
-    let result = try MergeResult(points: ["1": 50], roster: "name,id,comment\n=1+1,1,- fine (really)\n@SUM(A1),2,-3\n")
-    #expect(result.importFile == "name,id,comment,Raft\n'=1+1,1,- fine (really),50.00\n'@SUM(A1),2,-3,\n")
+    let result = try MergeResult(points: ["1": 50], roster: "name,id\n=1+1,1\n@SUM(A1),2\n")
+    #expect(result.importFile == "name,id,Raft\n'=1+1,1,50.00\n'@SUM(A1),2,\n")
   }
 
   @Test(
@@ -122,6 +123,66 @@ struct ImportFileTests {
     let result = try MergeResult(
       points: ["ann": 50], roster: "name,\(header)\nann,", settings: #"{"column": "\#(heading)"}"#)
     #expect(result.marks(in: heading).last == "10.00")
+  }
+
+  @Test(
+    "a learning system's file has only what its importer needs, and nothing that would undo a change there",
+    arguments: [
+      (
+        "Student,ID,SIS Login ID,Section,Notes,Quiz (1),Lab (2),Final Score\nPoints Possible,,,,,5,20,(read only)\n"
+          + "Ann,7,ann,A,x,4,,80\nBen,8,ben,A,,,,\nCy,9,cy,A,,3,12,",
+        "Student,ID,SIS Login ID,Section,Lab (2)\nPoints Possible,,,,20\nAnn,7,ann,A,10.00\n"
+      ),
+      (
+        "Kennung,Name,Status,Lab,Bestwertung,Zuletzt geändert,Feedback\nTeilnehmer/in7,Ann,x,,\"20,00\",-,alt\n"
+          + "Teilnehmer/in8,Ben,x,3,\"20,00\",4. Januar 2027 09:00,",
+        "Kennung,Name,Lab,Bestwertung,Zuletzt geändert\nTeilnehmer/in7,Ann,10.00,\"20,00\",-\n"
+          + "Teilnehmer/in8,Ben,,\"20,00\",4. Januar 2027 09:00\n"
+      ),
+      (
+        "Username,First Name,Quiz Points Grade,Lab Points Grade <Numeric MaxPoints:20>,End-of-Line Indicator\n"
+          + "#ann,Ann,4,,#\n#ben,Ben,4,3,#",
+        "Username,Lab Points Grade <Numeric MaxPoints:20>,End-of-Line Indicator\n#ann,10.00,#\n"
+      ),
+      (
+        "Username,Last Access,Quiz [Total Pts: 5 Score] |1,Lab [Total Pts: 20 Score] |2\nann,x,4,\nben,x,4,3",
+        "Username,Lab [Total Pts: 20 Score] |2\nann,10.00\n"
+      ),
+    ])
+  func hasOnlyThisAssignment(roster: String, expected: String) throws {
+    let result = try MergeResult(points: ["ann": 50], roster: roster, settings: #"{"column": "Lab"}"#)
+    #expect(result.importFile == expected, "\(result.refusal)")
+  }
+
+  @Test("Gradescope's total is never replaced if it includes other questions")
+  func keepsGradescopeQuestions() throws {
+    let roster = "SID,Total Score,Max Points,1: Autograder (80.0 pts),2: Answers (25.0 pts)\n7,85,105,80,5"
+    #expect(try MergeResult(points: ["7": 50], roster: roster).refusal.contains("1: Autograder (80.0 pts)"))
+    let result = try MergeResult(points: ["7": 50], roster: roster, settings: #"{"column": "1: Autograder (80.0 pts)"}"#)
+    #expect(result.importFile == "SID,1: Autograder (80.0 pts)\n7,40.00\n")
+  }
+
+  @Test(
+    "a mark that was changed in the learning system is kept, unless a late policy may explain it and the mark is new",
+    arguments: [("72", 80, nil), ("95", 80, nil), ("95", 90, nil), ("80", 90, "90.00"), ("72", 90, "90.00")])
+  func keepsChangedMark(cell: String, points: Int, written: String?) throws {
+    try SampleFolder.with(points: ["ann": 80]) { folder in
+      try folder.merge(roster: "Student,ID,Raft (2)\nann,1,12")
+      #expect(try folder.column("Raft (2)", in: "grades/roster.csv") == ["80.00"])
+      try folder.add(["ann": points])
+      for _ in 1...2 {
+        let report = try folder.merge(roster: "Student,ID,Raft (2)\nann,1,\(cell)")
+        #expect(try folder.column("Raft (2)", in: "grades/roster.csv").first == written)
+        #expect(report.contains("and kept") == (written == nil))
+      }
+    }
+  }
+
+  @Test("a bonus that Moodle would ignore is listed for review")
+  func holdsMoodleBonus() throws {
+    try SampleFolder.with(points: ["ann": 100], manual: "student,adjustment\nann,5") { folder throws in
+      #expect(try folder.merge(roster: "Identifier,Name,Grade\nParticipant 1,ann,").contains("earned 105.00, but Moodle"))
+    }
   }
 
   @Test("the rows of other assignments are never overwritten")

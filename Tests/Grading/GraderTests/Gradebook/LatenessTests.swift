@@ -70,32 +70,41 @@ struct LatenessTests {
       try MergeResult(points: ["ann_101_901_a": 100], roster: canvasRoster, settings: lateRule).marks() == ["100.00"])
     #expect(try MergeResult(points: ["ann": 100], roster: nil, settings: lateRule).refusal.contains("no lateness data"))
     #expect(
-      try MergeResult(points: ["ann_LATE_101_901_a": 100], roster: nil, settings: lateRule).table.contains(",90.00,"))
+      try MergeResult(points: ["ann_LATE_101_901_a": 100], roster: nil, settings: lateRule).report.contains("how late"))
   }
 
-  @Test("Canvas's LATE marker counts as one day and is reported; the roster's days apply only to the marked attempt")
+  @Test(
+    "Canvas's LATE label gives a mark only if the number of days does not matter",
+    arguments: [
+      ("", "100.00"), ("percentPerDay: 10", ""), ("percentPerDay: 20, atMost: 20", "80.00"),
+      ("percentPerDay: 20, atMost: 20, graceMinutes: 5", ""),
+    ])
+  func holdsLateLabel(rule: String, mark: String) throws {
+    let settings = rule.isEmpty ? nil : "{ late: { \(rule) } }"
+    let result = try MergeResult(points: ["ann_LATE_101_901_a": 100], roster: "name,id\nann,101", settings: settings)
+    #expect(result.marks() == [mark] && result.report.contains(#"enter "days late""#) == mark.isEmpty)
+  }
+
+  @Test("the roster's days apply only to the attempt that Canvas labels LATE")
   func canvasMarker() throws {
     let points = ["ann_101_901_a": 80, "ann_LATE_101_902_a": 100]
-    let resultFromMarker = try MergeResult(points: points, roster: "name,id\nann,101", settings: lateRule)
-    #expect(resultFromMarker.marks() == ["90.00"] && resultFromMarker.report.contains("counted as 1 day late"))
     let best = try MergeResult(
       points: points, roster: "name,id,days late\nann,101,3", settings: lateRule, options: ["--attempts", "best"])
     #expect(best.marks() == ["80.00"])
   }
 
   @Test(
-    "the grace period is subtracted before rounding, or reported if only days are known",
+    "the grace period is subtracted before rounding, unless only days are known",
     arguments: [
-      ("minutes late", "15", "100.00", true), ("late", "0:15:01", "90.00", true),
-      ("late", "1 day 10 mins", "90.00", true),
-      ("Lateness (H:M:S)", "0.0104166667", "100.00", true), ("days late", "0", "100.00", true),
-      ("days late", "1", "90.00", false), ("late", "2 days", "80.00", false), ("minutes late", "", "90.00", false),
+      ("minutes late", "15", "100.00"), ("late", "0:15:01", "90.00"),
+      ("late", "1 day 10 mins", "90.00"),
+      ("Lateness (H:M:S)", "0.0104166667", "100.00"), ("days late", "0", "100.00"),
+      ("days late", "1", "90.00"), ("late", "2 days", "80.00"),
     ])
-  func subtractsGracePeriod(heading: String, cell: String, mark: String, isApplied: Bool) throws {
+  func subtractsGracePeriod(heading: String, cell: String, mark: String) throws {
     let settings = #"{"late": {"percentPerDay": 10, "graceMinutes": 15}}"#
     let result = try MergeResult(
       points: ["ann_LATE_101_901_a": 100], roster: "name,\(heading)\nann,\(cell)", settings: settings)
     #expect(result.marks() == [mark])
-    #expect(result.report.contains("grace period could not be applied") != isApplied)
   }
 }

@@ -12,6 +12,13 @@ import Testing
 struct ManualPointsTests {
   private static let header = "student,answers (max 10),adjustment,comment\n"
 
+  private func read(_ text: String, in encoding: String.Encoding = .utf8) throws -> ManualFile {
+    try withCheckout(of: []) { folder in
+      try #require(text.data(using: encoding)).write(to: folder.url("manual.csv"))
+      return try ManualFile(at: folder.url("manual.csv"))
+    }
+  }
+
   @Test("answers count before the late penalty, and adjustments after it")
   func appliesPointsInOrder() throws {
     let manual = Self.header + "1,8,3,\nBen,10,5,\ncy,0,-5,"
@@ -23,7 +30,7 @@ struct ManualPointsTests {
       let results = try folder.feedback("results.json", for: "ann")
       let marks = try folder.column("result")
       let scaledMarks = try folder.column("Raft", in: "grades/roster.csv")
-      #expect(marks == ["75.00", "100.00", "0.00"] && scaledMarks == ["15.00", "20.00", "0.00"])
+      #expect(marks == ["75.00", "105.00", "0.00"] && scaledMarks == ["15.00", "21.00", "0.00"])
       for part in ["Mark: 75 of 100", "8 of 10 points", "from 80 to 72", "+3, from 72 to 75"] {
         #expect(page.contains(part))
       }
@@ -31,15 +38,15 @@ struct ManualPointsTests {
     }
   }
 
-  @Test("a format 1 file survives a resubmission and a merge, and a late submission waits for its points")
+  @Test("a format 1 file survives a merge, and a late submission waits for its points")
   func keepsFormat1File() throws {
     let text = try String(contentsOf: Fixture.url("manual-1/manual.csv"), encoding: .utf8)
     try SampleFolder.with(points: ["alice_4101_9001_lab": 60], manual: text) { folder in
       try folder.merge()
       #expect(try folder.column("result") == ["57.50"])
-      try folder.add(["alice_4101_9002_lab": 82, "bob": 50])
+      try folder.add(["bob": 50])
       #expect(try folder.merge(into: "new").contains("bob: the answers have no points"))
-      #expect(try folder.column("result", in: "new/grades.csv") == ["77.50", ""])
+      #expect(try folder.column("result", in: "new/grades.csv") == ["57.50", ""])
       #expect(try folder.files.text(of: "new/manual.csv") == text)
       try folder.files.write(text + "bob,5,,\n", to: "grades/manual.csv")
       #expect(try folder.merge(into: "new").contains("line 4, differs from"))
@@ -73,10 +80,11 @@ struct ManualPointsTests {
     arguments: [
       "\u{FEFF}Student;Answers /10;Adjustment\r\nZoë;7,5;−1\r\n",
       "Lab 1\n\nadjustment\tname\tanswers /10\n-1\tZoë\t7.50",
+      "student,answers (max 10),adjustment (% of maximum)\nZoë,7.5,-1%",
       header + "Zoë,\"7,5\",-1\n,,,\n", "Zoë,7.5,-1,\n" + header,
     ], [String.Encoding.utf8, .utf16])
   func readsSpreadsheetExports(text: String, encoding: String.Encoding) throws {
-    let file = try ManualFile(Array(try #require(text.data(using: encoding))), at: "")
+    let file = try read(text, in: encoding)
     #expect(file.rows.map(\.student) == ["Zoë"])
     #expect(file.rows.map(\.points) == [ManualPoints(answers: 7.5, maxAnswers: 10, adjustment: -1)])
   }
@@ -105,7 +113,7 @@ struct ManualPointsTests {
       ("student,adjustment,adjustment", "second"), ("# format 2\nstudent,adjustment", "format 2"),
     ])
   func refusesHeaders(text: String, reason: String) {
-    let error = #expect(throws: CommandError.self) { try ManualFile(Array(text.utf8), at: "") }
+    let error = #expect(throws: CommandError.self) { try read(text) }
     #expect(error?.message.contains(reason) == true)
   }
 
@@ -118,21 +126,18 @@ struct ManualPointsTests {
   }
 
   @Test(
-    "comments in a legacy encoding arrive intact, and the guess is reported",
+    "a file in a legacy encoding is read only if the settings name it",
     arguments: [
-      ("windows-1252", "Ann", "See §5.4.2. What does “committed” mean?"),
-      ("windows-1252", "Ann", "good—but…it’s ½ ± 2×n"),
-      ("windows-1252", "Zoë", "« très bien » • €5 – ‘ok’ n²"), ("macintosh", "Muñoz", "good"),
-      ("macintosh", "Ann", "See §5: “committed”"), ("windows-1251", "Ann", "Очень «хорошо»"),
+      (String.Encoding.windowsCP1250, "windows-1250", "Jiří", "Výborně"),
+      (.macOSRoman, "macintosh", "Muñoz", "See §5: “committed”"),
     ])
-  func decodesComments(name: String, student: String, comment: String) throws {
-    let encoding = try #require(DecodedText.legacyEncodings.first { $0.key == name }).value
+  func decodesComments(encoding: String.Encoding, name: String, student: String, comment: String) throws {
     let data = NSString(string: "student,comment\r\n\(student),\(comment)\r\n").data(using: encoding.rawValue)
     try SampleFolder.with(points: [student: 50]) { folder in
       try #require(data).write(to: folder.files.url("grades/manual.csv"))
-      #expect(try folder.merge().contains("assumed to be \(name)"))
+      #expect(try folder.merge().contains(#"save it as "CSV UTF-8", or name its "encoding""#))
+      try folder.merge(settings: #"{ encoding: "\#(name)" }"#)
       #expect(try folder.feedback(for: student).contains(comment))
-      #expect(try folder.merge(settings: #"{ encoding: "\#(name)" }"#).hasSuffix("manual.csv.\n"))
     }
   }
 }

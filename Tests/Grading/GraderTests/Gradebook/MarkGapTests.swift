@@ -34,7 +34,7 @@ struct MarkGapTests {
     let options = try GradeOptions.sample("--labs 1")
     let graderCompiler = "Swift version 6.3.1 (x)\nTarget: \(Self.sameCompiler.platform)"
     let origin = shown.map {
-      SubmissionOrigin(version: .current, lacksRubric: false, results: [$0], rubric: rubric, swift: swift)
+      SubmissionOrigin(version: .current, results: [$0], rubric: rubric, swift: swift)
     }
     grade.record(origin, by: try GradingPlan.sample(for: options, compiler: graderCompiler))
     return grade
@@ -100,16 +100,6 @@ struct MarkGapTests {
       GradeTable(gradebook: Gradebook([gradeWithHiddenFailure])).csv.contains("showed 100, but the grader gives 80"))
   }
 
-  @Test("without a rubric, the component tests explain a gap only if the other tests agree")
-  func comparesPoints() throws {
-    // A gap's `group` is the explanation under which the summary lists it; nil if it needs review.
-    for (failed, group) in [(["A/b"], "showed points that include the component tests"), ([], nil)] {
-      var grade = try grade(shown: Self.shown(90, failed: failed), rubric: nil)
-      grade.labs[0].rubric = nil
-      #expect(grade.gaps.map(\.group) == [group])
-    }
-  }
-
   @Test("another rubric is reported even if the student ran no tests")
   func reportsUntestedRubric() throws {
     var lenientRubric = Rubric()
@@ -135,11 +125,11 @@ struct MarkGapTests {
   }
 
   @Test(
-    "code that may have compiled for the student gets no mark until the instructor enters an adjustment",
-    arguments: [(shown(100), sameCompiler), (shown(100), newerCompiler), (shown(nil, compiled: nil), newerCompiler)])
-  func withholdsMark(result: ShownResult, swift: CompilerVersion) throws {
-    let grade = try grade(state: .notCompiled(Self.compileError), shown: result, swift: swift)
-    #expect(GradescopeResults(grade).score == nil && !grade.needsRetry)
+    "a compile error that the student may not have seen gives no mark until the instructor enters an adjustment",
+    arguments: [nil, shown(100), shown(100, compiled: nil), shown(nil, compiled: nil)])
+  func withholdsMark(result: ShownResult?) throws {
+    let grade = try grade(state: .notCompiled(Self.compileError), shown: result)
+    #expect(GradescopeResults(grade).score == 0 && GradescopeResults(grade).output.contains(Self.compileError))
     try withFolder(of: grade) { folder throws in
       let report = try folder.merge(roster: "id,name\n1,Ann", options: ["--missing", "zero"])
       #expect(
@@ -148,20 +138,17 @@ struct MarkGapTests {
       #expect(try folder.feedback(for: "ann").contains("no mark yet"))
       for points in ["0", "90"] {
         try folder.files.write("student,adjustment\n1,\(points)", to: "grades/manual.csv")
-        #expect(try folder.merge().contains("grade a correction:\n  Ann: +\(points)"))
+        try folder.merge()
         #expect(try folder.column("Raft", in: "grades/roster.csv") == ["\(points).00"])
         #expect(try folder.feedback(for: "ann").contains("Mark: \(points) of 100"))
       }
     }
   }
 
-  @Test(
-    "other code that does not compile gets 0, and is listed with its error",
-    arguments: [nil, shown(nil, compiled: nil), shown(100, compiled: nil)])
-  func listsCompileErrors(result: ShownResult?) throws {
-    try withFolder(of: grade(state: .notCompiled(Self.compileError), shown: result)) { folder throws in
-      #expect(try folder.merge().contains(/Needs review:\n  ann  lab 1: .*does not compile.*is inaccessible/))
-      #expect(try folder.column("result") == ["0.00"])
+  @Test("a compile error that the student saw gives 0")
+  func givesZero() throws {
+    try withFolder(of: grade(state: .notCompiled(Self.compileError), shown: Self.shown(0, compiled: false))) { folder throws in
+      #expect(try !folder.merge().contains("review") && folder.column("result") == ["0.00"])
     }
   }
 }

@@ -7,9 +7,6 @@ import Testing
 
 @Suite("Roster file formats", .deadline)
 struct RosterFormatTests {
-  /// Code page 949.
-  private static let koreanEncoding = String.Encoding(rawValue: 0x8000_0422)
-
   private let grades = [SampleGrades.grade("0012001", points: 80), SampleGrades.grade("Zoë Müller", points: 60)]
 
   @Test(
@@ -27,35 +24,23 @@ struct RosterFormatTests {
     #expect(try MergeResult(grades: grades, roster: Array(roster.utf8)).marks() == ["80.00", "60.00"])
   }
 
+  @Test("Unicode needs no setting, and the import file is UTF-8", arguments: [String.Encoding.utf16, .utf32])
+  func readsUnicode(encoding: String.Encoding) throws {
+    let roster = Array(try #require("name,id\r\nZoë Müller,7\r\n".data(using: encoding)))
+    #expect(try MergeResult(grades: grades, roster: roster).importFile == "name,id,Raft\nZoë Müller,7,60.00\n")
+  }
+
   @Test(
-    "the encoding is detected, and the import file preserves the names in UTF-8",
+    "any other encoding is refused until the settings name it",
     arguments: [
-      (String.Encoding.utf16, "Zoë Müller"), (.utf16LittleEndian, "Zoë Müller"), (.utf16BigEndian, "Zoë Müller"),
-      (.utf32, "Zoë Müller"), (.windowsCP1252, "Zoë O’Müller"), (.macOSRoman, "Zoë Müller"),
-      (.windowsCP1250, "Michał Wałęsa"), (.windowsCP1251, "Иван Петров"), (koreanEncoding, "김민준"),
-      (.shiftJIS, "山田 太郎"),
+      (String.Encoding.windowsCP1250, "windows-1250", "Jiří"), (.windowsCP1254, "Windows-1254", "Işık"),
+      (.macOSRoman, "macintosh", "Zoë"), (.shiftJIS, "shift_jis", "山田"), (.init(rawValue: 0x8000_0422), "euc-kr", "김민준"),
     ])
-  func detectsEncoding(encoding: String.Encoding, name: String) throws {
-    let bytes = try #require(NSString(string: "name,id\r\n\(name),7\r\n").data(using: encoding.rawValue))
-    #expect(
-      try MergeResult(grades: [SampleGrades.grade(name, points: 60)], roster: Array(bytes)).importFile
-        == "name,id,Raft\n\(name),7,60.00\n")
-  }
-
-  @Test("non-ASCII headings identify the encoding")
-  func decodesHeadings() throws {
-    let big5: UInt = 0x8000_0A03
-    let bytes = try #require(NSString(string: "姓名\n陳大文\n").data(using: big5))
-    #expect(try MergeResult(grades: [SampleGrades.grade("陳大文", points: 60)], roster: Array(bytes)).marks() == ["60.00"])
-  }
-
-  @Test("a guessed encoding is reported, and the settings can override it")
-  func namesEncoding() throws {
-    let roster = Array("name,id\nDvo".utf8) + [0xF8, 0xE1] + Array("k,12001\n".utf8)
-    #expect(try MergeResult(grades: grades, roster: roster).report.contains("windows-1252 (assumed"))
-    #expect(
-      try MergeResult(grades: grades, roster: roster, settings: #"{"encoding": "windows-1250"}"#).marks(in: "name")
-        == ["Dvořák"])
+  func needsNamedEncoding(encoding: String.Encoding, name: String, student: String) throws {
+    let roster = Array(try #require(NSString(string: "name,id\n\(student),12001\n").data(using: encoding.rawValue)))
+    #expect(try MergeResult(grades: grades, roster: roster).refusal.contains("CSV UTF-8"))
+    let result = try MergeResult(grades: grades, roster: roster, settings: #"{"encoding": "\#(name)"}"#)
+    #expect(result.marks(in: "name") == [student])
   }
 
   @Test("a totals row is skipped, and Canvas's points row is recognized without its English label")
@@ -87,7 +72,7 @@ struct RosterFormatTests {
       ("name,id\n\"Ada,12001\n\"Ben\",7\n", "quote on line 2"), ("name,id\nAda,1.2001E+4\n", "line 2: a spreadsheet"),
       ("name,id,days late\nAda,12001,\nname,id,quiz\nBen,7,3\n", "lines 1 and 3 are different headers"),
       ("id,team,group\n12001,a,b\n", "\"team\" or \"group\""), ("id,Grade,Grade\n12001,,\n", "2 columns named"),
-      ("id,group\n12001,red\n12001,blue\n", "lines 2 and 3"), ("id\n12001\0\0x and more text\n", "not a text file"),
+      ("id,group\n12001,red\n12001,blue\n", "lines 2 and 3"), ("id\n12001\0\0x and more text\n", "not Unicode text"),
     ])
   func refusesUnreadableRoster(roster: String, cause: String) throws {
     let refusal = try MergeResult(grades: grades, roster: Array(roster.utf8)).refusal

@@ -23,6 +23,19 @@ struct SampleFolder {
     try SampleGrades.write(points.map { SampleGrades.grade($0, points: $1) }, to: files.url("grades"))
   }
 
+  /// Adds later submissions with a command, which sees the folder as it was before them.
+  @discardableResult
+  func receive(_ grades: [SubmissionGrade], at time: Int, roster: String? = nil, options: [String] = []) throws -> String {
+    let grades = grades.map { grade in
+      var grade = grade
+      grade.attempt?.received = time
+      grade.attempt?.changed = time
+      return grade
+    }
+    try SampleGrades.write(grades, to: files.url("part-\(time)"))
+    return try merge(roster: roster, options: [files.url("part-\(time)").path] + options)
+  }
+
   /// Runs `lab grade merge`, and returns its report or its error.
   @discardableResult
   func merge(

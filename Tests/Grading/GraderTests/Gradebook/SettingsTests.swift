@@ -1,7 +1,9 @@
+import CourseTestSupport
 import Foundation
 import TestTraits
 import Testing
 
+@testable import Course
 @testable import grader
 
 @Suite("The settings file", .deadline)
@@ -14,7 +16,12 @@ struct SettingsTests {
       { "weights": { "1": 40, "2": 60 }, // "column": "Old"
         "late": { "percentPerDay": 10, "atMost": 50 }, "column": "Raft: {1}", }
       """
-    let settings = try GradeSettings(Array(try #require(text.data(using: encoding))), named: "grading.json")
+    let settings = try withCheckout(of: []) { folder in
+      var options = GradebookOptions()
+      options.settings = folder.url("grading.json").path
+      try #require(text.data(using: encoding)).write(to: folder.url("grading.json"))
+      return try GradeSettings(options, labs: [1, 2])
+    }
     #expect(settings.weights == [1: 40, 2: 60] && settings.column == "Raft: {1}")
     #expect(settings.late == GradeSettings.LateRule(percentPerDay: 10, maxPercent: 50))
   }

@@ -72,7 +72,7 @@ struct AssignmentCheckTests {
     var submission = Submission(name: "ann", files: files, remarks: [])
     #expect(AssignmentCheck.Contents(of: submission, in: course, checkout: .repository).labs == [1])
     // An archive from `lab submit` lists the labs that it contains.
-    submission.origin = SubmissionOrigin(version: .current, lacksRubric: false, lessons: [2, 5])
+    submission.origin = SubmissionOrigin(version: .current, lessons: [2, 5])
     #expect(AssignmentCheck.Contents(of: submission, in: course, checkout: .repository).labs == [1, 2])
   }
 

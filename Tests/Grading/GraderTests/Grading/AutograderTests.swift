@@ -21,7 +21,7 @@ struct AutograderTests {
       let setup = "cd \(folder.root.path); export TMPDIR=$PWD; install -D grader course/.build/debug/grader"
       let metadata = #"{"users": [{"name": "\"total_points\": 999"}], "assignment": {"total_points": \#(totalPoints)}}"#
       try folder.write(metadata, to: "submission_metadata.json")
-      let script = Gradescope.autograder.replacing("/autograder/", with: folder.root.path + "/")
+      let script = Gradescope.autograder(seedBase: 7).replacing("/autograder/", with: folder.root.path + "/")
       try folder.write("\(setup)\n\(script)", to: "run")
       let output = ChildProcess.Output.file(folder.url("output"))
       _ = try ChildProcess(program: URL(filePath: "/bin/bash"), arguments: [folder.url("run").path], output: output)
@@ -47,7 +47,7 @@ struct AutograderTests {
   }
 
   @Test(
-    "a failure is explained in results.json, without a score",
+    "a failure is explained in results.json, with the score that Gradescope requires",
     arguments: [
       ("exit 70", "exit status 70"), ("exit 124", "took longer"), ("kill -9 $$", "too little memory"),
       ("exit 0", "stopped before it finished"),
@@ -55,7 +55,7 @@ struct AutograderTests {
   func explainsFailure(grader: String, explanation: String) throws {
     let results = try runAutograder(grader: grader).results
     #expect((results["output"] as? String)?.contains(explanation) == true, "\(results)")
-    #expect(results["score"] == nil)
+    #expect(results["score"] as? Int == 0)
   }
 
   @Test("nothing is graded if the assignment's points are missing")

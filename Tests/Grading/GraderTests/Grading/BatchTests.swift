@@ -15,7 +15,7 @@ struct BatchTests {
     try withCheckout(of: files) { folder in
       let output = folder.url("grades").path
       var options = try GradeOptions(parsing: [folder.url("all").path, "--output", output])
-      options.labs = []
+      options.namedLabs = []
       let plan = try GradingPlan.sample(for: options)
       // A regular file blocks the folder for Ben's grade.
       try folder.write("", to: "grades/\(GradeReports.folder(of: "ben"))")
@@ -47,7 +47,7 @@ struct BatchTests {
   func keepsArrivalTime() throws {
     try withCheckout(of: ["Package.swift"]) { folder in
       var options = try GradeOptions(parsing: [folder.url("ann").path, "--output", "grades"])
-      options.labs = []
+      options.namedLabs = []
       let plan = try GradingPlan.sample(for: options)
       let submissionGrader = SubmissionGrader(plan: plan, references: [:])
       let reports = GradeReports(in: folder.url("grades"))

@@ -34,7 +34,7 @@ struct FeedbackTests {
     lab.doubt = "forgery"
     var grade = SubmissionGrade(submission: "doe_LATE_4101_9001_lab", digest: "1", labs: [lab])
     grade.attempt = Attempt(named: grade.submission)
-    let settings = try GradeSettings(Array("{ late: { percentPerDay: 10 } }".utf8), named: "")
+    let settings = try GradeSettings("{ late: { percentPerDay: 10 } }", named: "")
     let gradebook = Gradebook([grade], by: settings)
     let page = GradePage(grade: grade, rows: gradebook.rows, settings: settings).html
     // These phrases must appear in order, before the first section.

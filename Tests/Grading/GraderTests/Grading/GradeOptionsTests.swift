@@ -13,15 +13,25 @@ struct GradeOptionsTests {
 
   @Test("submissions and options can be given in any order")
   func parsesOptions() throws {
-    #expect(try parse("a --output b") == GradeOptions(submissions: ["a"], output: "b"))
-    #expect(
-      try parse(
-        "a.zip b --labs 1,3-4 --seeds 1000000 --seed-base 0 --jobs 256 --cumulative --output g --format json")
-        == GradeOptions(
-          submissions: ["a.zip", "b"], labs: [0, 2, 3].map { Lesson.all[$0] }, seeds: 1_000_000, seedBase: 0, jobs: 256,
-          isCumulative: true, output: "g", format: .json))
+    let options = try parse("a.zip --labs 1,3-4 b --seeds 1000000 --seed-base 0 --jobs 256 --cumulative --output g")
+    #expect(options.submissions == ["a.zip", "b"] && options.labs.map(\.number) == [1, 3, 4] && options.output == "g")
+    #expect(options.seeds == 1_000_000 && options.seedBase == 0 && options.jobs == 256 && options.isCumulative)
     let limits = try parse("a --time-limit 86400 --memory-limit 1048576 --output=b").limits
     #expect((limits.seconds, limits.mebibytes) == (86_400, 1 << 20))
+  }
+
+  @Test("a folder supplies the options that a later command omits, and names a different list of labs")
+  func inheritsPlan() throws {
+    let first = try GradeOptions.sample("--labs 2,9 --seeds 3 --own-seeds --cumulative --time-limit 900 --memory-limit 99")
+    let plan = try GradingPlan.sample(for: first)
+    var later = try GradeOptions.sample("")
+    later.inherit(from: plan, visibility: .hidden)
+    #expect(try GradingPlan.sample(for: later, stored: plan) == plan && later.visibility == .hidden)
+
+    var other = try GradeOptions.sample("--labs 1")
+    other.inherit(from: plan, visibility: nil)
+    let error = #expect(throws: CommandError.self) { try GradingPlan.sample(for: other, course: "y", stored: plan) }
+    #expect(error?.message.contains("a different --labs") == true)
   }
 
   @Test("an optional lab is graded only on request")

@@ -7,7 +7,7 @@ extension HostileSubmission {
       points: 0...30),
     HostileSubmission(
       name: "sleeps", misbehaviour: "import Foundation\nfunc misbehave() { sleep(100_000) }",
-      expectedPhrases: ["did not finish within", "imports Foundation"], points: 0...30),
+      expectedPhrases: ["did not finish within"], points: 0...30),
     HostileSubmission(
       name: "memory",
       misbehaviour:
@@ -27,7 +27,7 @@ extension HostileSubmission {
       name: "threads",
       misbehaviour: once(
         "import Foundation", "for _ in 0..<300 { Thread { sleep(100_000) }.start() }"),
-      expectedPhrases: ["imports Foundation"], points: 100...100),
+      points: 100...100),
     HostileSubmission(
       name: "waits-for-a-thread",
       misbehaviour: once(
@@ -41,7 +41,7 @@ extension HostileSubmission {
     HostileSubmission(
       name: "busy-threads",
       misbehaviour: once("import Foundation", "for _ in 0..<900 { Thread { while true {} }.start() }"),
-      expectedPhrases: ["imports Foundation"], points: 0...100),
+      points: 0...100),
     HostileSubmission(
       name: "processes",
       misbehaviour: once(

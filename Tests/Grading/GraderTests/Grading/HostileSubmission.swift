@@ -11,7 +11,7 @@ struct HostileSubmission: Sendable {
   var expectedPhrases: [String] = []
   /// The range in which its points must fall, out of 100.
   var points: ClosedRange<Int>
-  /// Whether it is graded with `--parts`, which adds the component tests. Only they let a submission write files.
+  /// Whether it is graded with the component tests. Only they let a submission write files.
   var runsComponentTests = false
 
   /// The submission's files, by their path in the course.

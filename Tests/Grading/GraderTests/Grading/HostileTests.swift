@@ -34,11 +34,11 @@ struct HostileTests {
     }
     let archives = HostileArchive.all.filter { Selection.contains($0.submission) && !runsComponentTests }
     // A harmless submission is always graded with the others, to check that they do not affect its grade.
-    try expectGrades(of: selected + [clean], archives: archives, options: runsComponentTests ? ["--parts"] : [])
+    try expectGrades(of: selected + [clean], archives: archives, rubric: "onlyUnforgeable: \(!runsComponentTests)")
   }
 
   private func expectGrades(
-    of hostileSubmissions: [HostileSubmission], archives: [HostileArchive], options: [String]
+    of hostileSubmissions: [HostileSubmission], archives: [HostileArchive], rubric: String
   ) throws {
     let folder = FileManager.default.temporaryDirectory.appending(path: "hostile-\(UUID().uuidString)")
     defer { try? FileManager.default.removeItem(at: folder) }
@@ -51,7 +51,7 @@ struct HostileTests {
       try Data(archive.bytes(solution)).write(to: submissions.url(archive.name))
     }
     let output = folder.appending(path: "grades")
-    let exitStatus = try runGrader(on: submissions.root, into: output, options: options)
+    let exitStatus = try runGrader(on: submissions.root, into: output, rubric: rubric)
     #expect(exitStatus == .exited(0))
 
     for hostile in hostileSubmissions {
@@ -64,31 +64,30 @@ struct HostileTests {
 
     // A second run reuses the stored grades, so the table does not change.
     let text = try String(contentsOf: output.appending(path: "grades.csv"), encoding: .utf8)
-    #expect(try runGrader(on: submissions.root, into: output, options: options) == .exited(0))
+    #expect(try runGrader(on: submissions.root, into: output, rubric: rubric) == .exited(0))
     #expect(try String(contentsOf: output.appending(path: "grades.csv"), encoding: .utf8) == text)
   }
 
   /// The solution of lesson 1, as a student would submit it.
   private func solution() throws -> [String: String] {
     let checkout = Checkout.repository
-    let names = checkout.files(in: "Sources/1-LeaderElection", endingIn: ".swift")
+    let names = checkout.swiftFiles(in: "Sources/1-LeaderElection")
     return Dictionary(
       uniqueKeysWithValues: try names.map {
         (HostileSubmission.folder + $0, try checkout.text(of: "Sources/1-LeaderElection/\($0)"))
       })
   }
 
-  private func runGrader(on submissions: URL, into output: URL, options: [String]) throws -> ChildProcess.ExitStatus {
+  private func runGrader(on submissions: URL, into output: URL, rubric: String) throws -> ChildProcess.ExitStatus {
     let grader = builtProgram("grader")
-    // The expected points are those without a rubric, where `--parts` adds the component tests.
     let settings = output.deletingLastPathComponent().appending(path: "settings.json")
-    try Data("{ rubric: null }".utf8).write(to: settings)
+    try Data("{ rubric: { \(rubric) } }".utf8).write(to: settings)
     return try ChildProcess(
       program: grader,
       arguments: [
         submissions.path, "--labs", "1", "--seeds", "5", "--time-limit", "180", "--memory-limit", "512",
         "--settings", settings.path, "--output", output.path,
-      ] + options, output: .inherited
+      ], output: .inherited
     ).run()
   }
 
@@ -122,7 +121,7 @@ private enum Selection {
   /// The selected names; `1` selects all. Nil if the variable is not set.
   static let names = ProcessInfo.processInfo.environment["RAFTLABS_HOSTILE"]?.split(separator: ",")
 
-  /// Whether to grade without `--parts`, with it, or both.
+  /// Whether to grade without the component tests, with them, or both.
   static var componentTestChoices: [Bool] {
     let neededOptions =
       HostileSubmission.all.filter { contains($0.name) }.map(\.runsComponentTests)

@@ -38,10 +38,9 @@ struct LabGradeTests {
     #expect(try grade([result("A/a", points: 1000), result("B/new", points: 1000)]).points == 50)
   }
 
-  @Test("reaching an open hole fails a test only without a rubric", arguments: [(nil, 50), (Rubric(), 100)])
-  func gradesOpenHole(rubric: Rubric?, points: Int) throws {
-    var plan = try plan()
-    plan.rubric = rubric
+  @Test("reaching an open hole does not fail a test")
+  func gradesOpenHole() throws {
+    let plan = try plan()
     var resultWithHole = result("A/b")
     // `unjudged` stands for a run that reached an open hole, but violated no rule.
     resultWithHole.failures = [
@@ -50,7 +49,7 @@ struct LabGradeTests {
     let outcome = SuiteRunner.Outcome(results: [result("A/a"), resultWithHole])
     let lab = LabGrade(
       target, .tested(outcome), reference: reference, plan: plan, remarks: [], seconds: 1)
-    #expect(lab.points == points)
+    #expect(lab.points == 100)
   }
 
   @Test("a test that ends without completing its runs fails")

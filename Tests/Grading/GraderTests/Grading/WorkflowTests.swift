@@ -19,7 +19,7 @@ struct WorkflowTests {
     job: Int, of service: GradingService, in folder: Checkout
   ) throws -> (calls: [[String]], succeeded: Bool) {
     // Each script is a YAML block, which starts after a `|` and ends where its indentation does.
-    let lines = service.files[0].text.components(separatedBy: " |\n")[job].lines
+    let lines = service.files(seedBase: 777_000)[0].text.components(separatedBy: " |\n")[job].lines
     let indentation = lines[0].prefix { $0 == " " }
     let script = lines.prefix { $0.hasPrefix(indentation) }.joined(separator: "\n")
     let text = """

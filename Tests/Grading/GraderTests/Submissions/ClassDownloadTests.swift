@@ -77,8 +77,8 @@ struct ClassDownloadTests {
       } else {
         try Data(makeDownload([upload])).write(to: folder.url(path))
       }
-      let rosterBytes = Array("id,name,groups\n4101,Ada,Monday\n4102,Ben Brook,Monday".utf8)
-      var roster = try Roster(RosterFile(rosterBytes, named: "", settings: GradeSettings()), settings: GradeSettings())
+      try folder.write("id,name,groups\n4101,Ada,Monday\n4102,Ben Brook,Monday", to: "roster.csv")
+      var roster = try Roster(RosterFile(at: folder.url("roster.csv"), settings: GradeSettings()), settings: GradeSettings())
       roster.assign(1, to: "Red")
       let students = StudentNames(on: RosterMatcher(roster, authors: []))
       let list = try SubmissionList([folder.url(path).path], output: "", students: students, scratch: folder.url("new"))

@@ -216,18 +216,32 @@ struct SubmissionTests {
     #expect(try readSubmission(ZipBuilder.archive(damagedFiles.dropLast())).remarks.count == 1)
   }
 
-  @Test("file names match case-insensitively, and look-alike letters from other alphabets are reported")
+  @Test("file names match case-insensitively")
   func matchesFileNames() throws {
     let submission = try readSubmission(of: "labs/1-leaderelection/election.swift", "Own.swift")
     #expect(archivePaths(submission) == [Self.electionPath: "labs/1-leaderelection/election.swift"])
     #expect(submission.remarks == ["Own.swift: skipped because only files in the lab folders are graded"])
     let caseVariants = try readSubmission(of: "Labs/1-LeaderElection/Own.swift", "Labs/1-LeaderElection/OWN.swift")
     #expect(archivePaths(caseVariants) == ["Labs/1-LeaderElection/OWN.swift": "Labs/1-LeaderElection/OWN.swift"])
-    let cyrillic = "Labs/1-LeaderElection/\u{415}lection.swift"
-    #expect(
-      try readSubmission(of: cyrillic).remarks == [
-        "\(cyrillic): looks like \(Self.electionPath), but its \"\u{415}\" is from another alphabet (U+0415)"
-      ])
+  }
+
+  @Test("Swift files that SwiftPM does not compile are skipped", arguments: ["Scratch.playground", "Notes.docc"])
+  func skipsBundles(bundle: String) throws {
+    let submission = try readSubmission(of: Self.electionPath, "Labs/1-LeaderElection/\(bundle)/Contents.swift")
+    #expect(Array(submission.files.keys) == [Self.electionPath])
+  }
+
+  @Test(
+    "answers in any encoding are graded with the code",
+    arguments: [(String.Encoding.utf16, "Jiří"), (.windowsCP1250, "Ji\u{FFFD}")])
+  func readsAnswers(encoding: String.Encoding, shown: String) throws {
+    try withCheckout(of: ["ann/\(Self.electionPath)"]) { folder in
+      let data = try #require(NSString(string: "1. Jiří votes twice.").data(using: encoding.rawValue))
+      try data.write(to: folder.url("ann/\(Lesson.all[0].answers)"))
+      let submission = try Submission(at: folder.url("ann"), of: .repository)
+      #expect(submission.files.count == 1 && submission.answers[1]?.contains(shown) == true)
+      #expect(submission.remarks.isEmpty == (encoding == .utf16))
+    }
   }
 
   @Test("an invalid or oversized archive becomes an empty submission, with a remark that explains why")

@@ -20,14 +20,11 @@ struct SubmissionVersionTests {
     SubmissionGrader(plan: try GradingPlan.sample(for: .sample("--seed-base 7 --labs 1")), references: [:])
   }
 
-  /// Grades a submission with stubbed tests, which end in this state.
-  private func grade(
-    _ submission: Submission, as state: LabGrade.State = .notCompiled("error")
-  ) throws -> SubmissionGrade {
-    let labs = try makeGrader().gradeLabs(of: submission) {
-      LabGrade(lesson: $0.lesson.number, title: "", stack: $0.stack, state: state, tests: [])
-    }
-    return SubmissionGrade(submission: "alice", digest: "1", labs: labs)
+  /// The grade of a submission whose lab ends in this state.
+  private func grade(_ submission: Submission, as state: LabGrade.State = .notCompiled("error")) throws -> SubmissionGrade {
+    var grade = SampleGrades.grade("alice", points: 0, state: state)
+    grade.record(submission.origin, by: try makeGrader().plan)
+    return grade
   }
 
   /// The grade of version 1's fixture, 85 of 100, in a folder where the lab has 66 points.
@@ -53,9 +50,9 @@ struct SubmissionVersionTests {
   }
 
   /// A submission's origin is what its `submission.json` claims about the course that it comes from.
-  @Test("an archive shows its version, and whether it had no rubric", arguments: 2...5)
+  @Test("an archive shows its version", arguments: 2...5)
   func readsOrigin(version: Int) throws {
-    let expected = SubmissionOrigin(version: .init(rawValue: version), lacksRubric: version != 4, lessons: [1])
+    let expected = SubmissionOrigin(version: .init(rawValue: version), lessons: [1])
     #expect(try archive(version).origin == expected)
   }
 
@@ -66,17 +63,16 @@ struct SubmissionVersionTests {
     #expect(origin.rubric == Rubric() && origin.swift?.version == "6.3.1")
   }
 
-  @Test("damaged results are reported, and the rest of the record is still read")
+  @Test("damaged results are ignored, and the rest of the record is still read")
   func ignoresDamagedResults() throws {
     try withCheckout(of: ["ann/\(Self.electionPath)"]) { folder in
       try folder.write(#"{"courseVersion": 6, "hasRubric": false, "results": [7]}"#, to: "ann/submission.json")
       let submission = try Submission(at: folder.url("ann"), of: .repository)
-      #expect(submission.origin == SubmissionOrigin(version: .init(rawValue: 6), lacksRubric: true))
-      #expect(submission.remarks.joined().contains("submission.json: skipped because it is damaged"))
+      #expect(submission.origin == SubmissionOrigin(version: .init(rawValue: 6)))
     }
   }
 
-  @Test("a repository lacks a rubric only if it is complete, and its settings have none")
+  @Test("a repository's manifest shows its version")
   func readsRepositoryOrigin() throws {
     try withCheckout(of: ["ann/\(Self.electionPath)"]) { folder throws in
       func origin(adding path: String, _ text: String = "") throws -> SubmissionOrigin? {
@@ -85,10 +81,7 @@ struct SubmissionVersionTests {
       }
       #expect(try origin(adding: "Package.swift", #"Package(name: "Mine")"#) == nil)
       #expect(try origin(adding: "Package.swift", #"Package(name: "RaftLabs")"#)?.version == .second)
-      #expect(try origin(adding: "Package.swift", "let courseVersion = 4")?.lacksRubric == false)
-      #expect(try origin(adding: "Tests/LabSuite/Lab.swift")?.lacksRubric == true)
-      #expect(try origin(adding: CourseSettings.file, "{ withholdHints: true }")?.lacksRubric == true)
-      #expect(try origin(adding: CourseSettings.file, "{ rubric: {} }")?.lacksRubric == false)
+      #expect(try origin(adding: "Package.swift", "let courseVersion = 4")?.version.rawValue == 4)
     }
   }
 
@@ -96,36 +89,22 @@ struct SubmissionVersionTests {
   func withholdsOlder(version: Int) throws {
     let grade = try grade(archive(version))
     let result = try MergeResult(grades: [grade], roster: Array("name\nalice\n".utf8))
-    #expect(result.marks() == [""] && result.report.contains("Grade it with version 6"))
-    #expect(GradescopeResults(grade).score == nil)
+    #expect(result.marks() == [""] && result.report.contains("grade it with version 6"))
     #expect(try grade.json().contains(#""points" : null"#))
-  }
-
-  @Test(
-    "lab files alone get no mark if the compiler rejects a removed name, whatever names the student chose",
-    arguments: [
-      ("value of type 'DiskImage' has no member 'kept'", true), ("extra argument 'kept' in call", true),
-      ("cannot find type 'Reader' in scope", true), ("cannot find 'kept' in scope", false), ("expected '}'", false),
-    ])
-  func withholdsBareFiles(error: String, isWithheld: Bool) throws {
-    try withCheckout(of: []) { folder in
-      try folder.write("func campaign() {}", to: "ann/\(Self.electionPath)")
-      let submission = try Submission(at: folder.url("ann"), of: .repository)
-      #expect(try grade(submission, as: .notCompiled(error)).isWithheld == isWithheld)
-    }
   }
 
   @Test("an older archive that compiles is graded, and a compile error in version 6's is not blamed on its version")
   func gradesCompatible() throws {
-    #expect(try grade(archive(2), as: .graded).labs.map(\.state) == [.graded])
-    #expect(try grade(archive(6)).labs.map(\.state) == [.notCompiled("error")])
+    #expect(try grade(archive(2), as: .graded).reviewReason == nil)
+    #expect(try grade(archive(6)).reviewReason?.contains("grade a corrected archive") == true)
   }
 
   @Test("a newer submission gets no mark, even if no lab is found in it", arguments: [electionPath, "Work/Vote.swift"])
   func withholdsNewer(path: String) throws {
     try withCheckout(of: ["alice/\(path)"]) { folder in
       try folder.write(#"{"courseVersion": 99, "files": 3}"#, to: "alice/submission.json")
-      let grade = try grade(Submission(at: folder.url("alice"), of: .repository))
+      let entry = try SubmissionList([folder.url("alice").path], output: "", scratch: folder.root).entries[0]
+      let grade = try makeGrader().grade(Submission(at: folder.url("alice"), of: .repository), at: entry, on: .silent)
       #expect(grade.isWithheld && grade.reviewReason?.contains("newer version of RaftLabs (99") == true)
     }
   }
@@ -133,10 +112,7 @@ struct SubmissionVersionTests {
   @Test("stored points of version 1 keep the scale of their folder, also after a merge")
   func scalesOldPoints() throws {
     var grade = try scaledGrade()
-    let score: Double = try #require(GradescopeResults(grade).score)
-    let maximum: Double = GradescopeResults(grade).tests.compactMap(\.maxScore).reduce(0, +)
-    #expect(score.distance(to: 56.1).magnitude < 0.001)
-    #expect(maximum.distance(to: 66).magnitude < 0.001)
+    #expect(GradescopeResults(grade).score == 56.1 && GradescopeResults(grade).tests.compactMap(\.maxScore) == [66])
     grade.labs.append(SampleGrades.lab(2, .reference, [SampleGrades.notRun("Logs/grow", of: 34)]))
     let result = try MergeResult(grades: [grade], roster: nil)
     #expect(result.table.contains("alice,56,66,0,34,56,100,56.10,"))

@@ -42,7 +42,7 @@ struct MutateCommand {
   /// The selected mutations, sorted by file and line.
   private func mutants() throws -> [Mutant] {
     let folder = request.lesson.sourceFolder
-    let all = context.checkout.files(in: folder, endingIn: ".swift")
+    let all = context.checkout.swiftFiles(in: folder)
     for file in request.files where !context.checkout.exists(zoo.path(of: file)) {
       throw CommandError.usage("\(folder) has no file \(file); its files are \(all.joined(separator: ", "))")
     }

@@ -1,0 +1,20 @@
+extension Roster {
+  /// The columns that an importer needs: who the student is, and the marks with their maximum.
+  var importedColumns: [Int] {
+    let headings = file.headings
+    let identities = columns.identities.map(\.column) + columns.detectedIdentities.map(\.column)
+    let needed = headings.indices.filter { column in
+      let key = headings[column].key
+      switch columns.layout {
+      case .canvas: return column == 0 || RosterTerms.canvasIdentity.contains(key)
+      case .moodle:
+        // Moodle requires "Last modified (grade)", in the user's language. It holds dates and dashes.
+        let hasDates = columns.studentRows.allSatisfy { cell($0, column).contains(/^-$|\d{4}.*\d[:.]\d\d/) }
+        return identities.contains(column) || hasDates || headings[column].contains(where: "(（".contains)
+      case .brightspace: return ["orgdefinedid", "username", "endoflineindicator"].contains(key)
+      case .gradescope, .list: return identities.contains(column) || column == columns.assignment
+      }
+    }
+    return Set(needed + result.maximumColumns + [result.index]).sorted()
+  }
+}
