@@ -46,7 +46,9 @@ struct FormatTests {
     let text = format.text(registerEvents(reading: 2)).replacing("\n", with: lineEnding)
     let file = FileManager.default.temporaryDirectory.appending(path: "history-\(UUID().uuidString)")
     defer { try? FileManager.default.removeItem(at: file) }
-    for (mark, encoding) in [("", String.Encoding.utf8), ("\u{FEFF}", .utf8), ("", .utf16), ("\u{FEFF}", .utf16BigEndian)] {
+    for (mark, encoding) in [
+      ("", String.Encoding.utf8), ("\u{FEFF}", .utf8), ("", .utf16), ("\u{FEFF}", .utf16BigEndian),
+    ] {
       try #require((mark + text).data(using: encoding)).write(to: file)
       let history = try Files.history(in: file.path)
       #expect(history.count == 5 && HistoryResult(history, Options()).verdict == .notLinearizable)

@@ -81,7 +81,9 @@ struct InvalidFileTests {
     #expect(try parseError(of: "{:value " + String(repeating: opening, count: 100_000)).line == 1)
   }
 
-  @Test("a file that is not Unicode is rejected", arguments: [[0xFF, 0xFE, 0x00], [0x7B, 0xC3, 0x28], [0x7B, 0, 0x7D, 0]])
+  @Test(
+    "a file that is not Unicode is rejected",
+    arguments: [[0xFF, 0xFE, 0x00], [0x7B, 0xC3, 0x28], [0x7B, 0, 0x7D, 0]])
   func rejectsBytes(bytes: [UInt8]) throws {
     let file = FileManager.default.temporaryDirectory.appending(path: "history-\(UUID().uuidString)")
     defer { try? FileManager.default.removeItem(at: file) }
@@ -118,7 +120,9 @@ struct InvalidFileTests {
   func survivesFragments(format: Format) {
     let bytes = Array(format.text(operation("cas", #"[1 "\u00e9\né"] | #e {:a [\} #_ 1]}"#, as: "fail")).utf8)
     for start in bytes.indices {
-      for end in stride(from: start, to: bytes.count, by: 3) { _ = try? RecordedHistory(String(decoding: bytes[start..<end], as: UTF8.self)) }
+      for end in stride(from: start, to: bytes.count, by: 3) {
+        _ = try? RecordedHistory(String(decoding: bytes[start..<end], as: UTF8.self))
+      }
     }
   }
 }

@@ -27,13 +27,13 @@ cp lab.zip 4105.zip
 download canvas abbotada_4101_900101_submission.zip
 download canvas-late brookben_LATE_4102_900102_submission.zip
 cat >canvas.csv <<'END'
-Student,ID,Section,Lab 1 (7002)
-    Points Possible,,,50.00
-"Abbot, Ada",4101,A,
-"Brook, Ben",4102,A,
-"Clark, Cy",4103,A,
-"Dunn, Dee",4104,A,EX
-"Easton, Eve",4105,A,
+Student,ID,Section,Quiz (7001),Lab 1 (7002)
+    Points Possible,,,10.00,50.00
+"Abbot, Ada",4101,A,4.00,
+"Brook, Ben",4102,A,,
+"Clark, Cy",4103,A,,
+"Dunn, Dee",4104,A,,EX
+"Easton, Eve",4105,A,,
 END
 download moodle "Ada Abbot_501_assignsubmission_file/submission.zip"
 cat >moodle.csv <<'END'
@@ -66,12 +66,12 @@ bash "$term/run_autograder"
 # has FILE TEXT
 has() { grep -qF -e "$2" "$term/$1" || { cat "$term/$1" && echo "FAILED: expected $2 in $1" && exit 1; }; }
 has canvas-grades/roster.csv 4101,A,50.00
-has canvas-grades/roster.csv 4102,A,45.00
+has canvas-grades/roster.csv 4102,A,50.00
 has canvas-grades/roster.csv 4103,A,0.00
-has canvas-grades/roster.csv 4104,A,EX
+if grep -e 4104 -e Quiz "$term/canvas-grades/roster.csv"; then echo 'FAILED: the import would undo changes' && exit 1; fi
 has canvas-grades/roster.csv 4105,A,50.00
 has repository-grades/grades.csv ,100,100,100.00,
-has moodle-grades/roster.csv late,16.00,20.00
+has moodle-grades/roster.csv Abbot,20.00,20.00
 has gradescope-grades/roster.csv 0012001,36.00,40.0
 has repository-grades/roster.csv adaabbot,20.00
 has autograder/results/results.json '"score" : 25,'

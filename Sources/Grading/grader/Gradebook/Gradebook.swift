@@ -93,9 +93,8 @@ struct Gradebook {
     }
     self.matcher = matcher
     self.entries = Self.separatingNamesakes(in: Self.droppingReplaced(from: identified), expectsAttempts: rule != nil)
-    let owners = ManualOwners(entries: self.entries, matcher: matcher)
-    self.owners = owners
-    manual = file.map { ManualAssignment($0, owners: owners, matcher: matcher) }
+    owners = ManualOwners(entries: self.entries, matcher: matcher)
+    manual = file.map { [owners] in ManualAssignment($0, owners: owners, matcher: matcher) }
     history = EntryHistory(stored, of: owners, manual: manual, roster: roster)
     if let roster, let matcher { addStudents(of: roster, matcher) }
     addUnmatched()
@@ -150,15 +149,9 @@ struct Gradebook {
   }
 
   private mutating func addUnmatched() {
-    var authors: [[Entry]] = []
-    for entry in entries where entry.students.isEmpty {
-      if let index = authors.firstIndex(where: { $0[0].author.hasAuthor(of: entry.author) }) {
-        authors[index].append(entry)
-      } else {
-        authors.append([entry])
-      }
-    }
-    for attempts in authors {
+    let unmatched = entries.filter(\.students.isEmpty)
+    var authors = Dictionary(grouping: unmatched) { Owner($0.author) }
+    for attempts in unmatched.compactMap({ authors.removeValue(forKey: Owner($0.author)) }) {
       let first = rows.count
       let owner = Owner(attempts[0].author)
       let arrangements = manual?.arrangements(of: owner) ?? Arrangements()

@@ -29,8 +29,7 @@ struct GradebookWriter {
     self.settings = settings
     questions = Dictionary(uniqueKeysWithValues: labs.map { ($0.number, WrittenQuestions(of: $0, in: course)) })
     func read(_ path: String) throws -> Roster {
-      try Roster(
-        RosterFile(at: URL(filePath: path), settings: settings), settings: settings, points: options.points)
+      try Roster(RosterFile(at: URL(filePath: path), settings: settings), settings: settings, points: options.points)
     }
     roster = try options.roster.map(read)
     for folder in [reports] + parts {

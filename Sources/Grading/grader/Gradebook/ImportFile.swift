@@ -41,8 +41,12 @@ struct ImportFile {
     }
     leaveOutUnwrittenMarks()
     let columns = roster.importedColumns
-    table.rows = table.rows.map { row in columns.map { row[$0] } }
-    escapeFormulas()
+    // Students choose their names, and the instructor may open this file in a spreadsheet. `="007"` keeps leading zeros.
+    table.rows = table.rows.map { row in
+      columns.map { row[$0] }.map {
+        $0 == "-" || $0.hasPrefix("=") && $0.contains(/^="\w*"$/) ? $0 : $0.escapingFormulas
+      }
+    }
     // Canvas accepts only commas and semicolons.
     if roster.columns.layout == .canvas, table.separator != ";" { table.separator = "," }
   }
@@ -115,18 +119,6 @@ struct ImportFile {
       for row in others { table.rows[row][roster.result.index] = "" }
     } else if [.canvas, .brightspace].contains(layout) || ResultHeading(roster.result.heading).isFromGradebook {
       for row in others.reversed() { table.rows.remove(at: row) }
-    }
-  }
-
-  /// Students choose their names and online texts, and the instructor may open this file in a spreadsheet.
-  private mutating func escapeFormulas() {
-    table.rows = table.rows.map { row in
-      row.map { cell in
-        guard let sign = cell.unicodeScalars.first, "=+-@".unicodeScalars.contains(sign) else { return cell }
-        // `="007"` is how spreadsheets keep leading zeros, and "- well done" is a comment.
-        let isHarmless = sign == "=" ? cell.contains(/^="\w*"$/) : !cell.contains(/\w\(|\|/)
-        return isHarmless ? cell : "'" + cell
-      }
     }
   }
 }

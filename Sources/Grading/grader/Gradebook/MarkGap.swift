@@ -14,9 +14,7 @@ struct MarkGap: Codable, Equatable {
 
 extension SubmissionGrade {
   /// The gaps in the labs that count, each starting with its lab's name.
-  var gaps: [MarkGap] { gaps(in: labs) }
-
-  func gaps(in labs: [LabGrade]) -> [MarkGap] {
+  var gaps: [MarkGap] {
     labs.filter(\.counts).compactMap { lab in
       let gap = lab.totals.gap ?? submissionVersion.flatMap(lab.unrecordedGap)
       return gap.map { MarkGap(text: "\(lab.name): \($0.text)", group: $0.group) }

@@ -61,7 +61,7 @@ struct RosterReport {
     let repeated = roster.students.count { $0.rows.count > 1 }
     let maximum = result.maxPoints.compact + (result.isMaximumAssumed ? " (the default; --points changes it)" : "")
     let facts = [
-      ("Format", "\(file.format); header on line \(file.table.lines[0])"),
+      ("Header", "line \(file.table.lines[0])"),
       ("Students", "\(roster.students.count)\(repeated > 0 ? " (\(repeated) listed in several rows)" : "")"),
       ("Identity", headings(columns.identities.map(\.column)) + prefix),
       ("Groups", groups.isEmpty ? "no column" : groups.joined(separator: ", then ")),

@@ -45,7 +45,9 @@ struct GradeCommand {
     try requireSolutions()
     let course = try CourseCopy(of: context.checkout, for: options.labs)
     try AssignmentCheck(labs: options.labs, ignoredLabs: writer.settings.ignoredLabs, earlier: earlier).check(all) {
-      AssignmentCheck.Contents(of: try submission(for: $0), in: course, checkout: context.checkout)
+      let submission = try Submission(
+        at: $0.url, and: $0.otherFiles, of: context.checkout, limits: options.archiveLimits)
+      return AssignmentCheck.Contents(of: submission, in: course, checkout: context.checkout)
     }
     let names = Set(all.map(\.name))
     let received =
@@ -103,10 +105,6 @@ struct GradeCommand {
       entry.attempt.received = ungraded.first { $0.submission == entry.name }?.attempt.received ?? now
       return entry
     }
-  }
-
-  private func submission(for entry: SubmissionList.Entry) throws -> Submission {
-    try Submission(at: entry.url, and: entry.otherFiles, of: context.checkout, limits: options.archiveLimits)
   }
 
   private func warnAboutCompiler(of plan: GradingPlan) {

@@ -10,16 +10,6 @@ struct Arrangements: Equatable {
 
   /// Whether a cell says that the student works alone. Any other text is the name of a team, even `0`.
   static func isNone(_ team: String) -> Bool { team.isBlank && ["", "none", "na"].contains(team.key) }
-
-  /// Combines two rows for one student; nil if both fill in the same column.
-  func combined(with other: Arrangements) -> Arrangements? {
-    guard lateness == .blank || other.lateness == .blank, extensionDays == nil || other.extensionDays == nil,
-      team == nil || other.team == nil
-    else { return nil }
-    return Arrangements(
-      lateness: lateness == .blank ? other.lateness : lateness, extensionDays: extensionDays ?? other.extensionDays,
-      team: team ?? other.team)
-  }
 }
 
 extension Gradebook {

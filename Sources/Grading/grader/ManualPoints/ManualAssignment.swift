@@ -15,7 +15,6 @@ struct ManualAssignment {
   /// A message for each row that cannot be assigned.
   private(set) var problems: [String] = []
   private(set) var rows: [Owner: [ManualFile.Row]] = [:]
-  private var arrangements: [Owner: Arrangements] = [:]
 
   init(_ file: ManualFile, owners: ManualOwners, matcher: RosterMatcher?) {
     self.file = file
@@ -32,7 +31,12 @@ struct ManualAssignment {
     }
   }
 
-  func arrangements(of owner: Owner) -> Arrangements { arrangements[owner] ?? Arrangements() }
+  func arrangements(of owner: Owner) -> Arrangements {
+    let all = rows[owner, default: []].map(\.arrangements)
+    return Arrangements(
+      lateness: all.map(\.lateness).first { $0 != .blank } ?? .blank,
+      extensionDays: all.compactMap(\.extensionDays).first, team: all.compactMap(\.team).first)
+  }
 
   subscript(owner: Owner) -> ManualPoints {
     let all = rows[owner, default: []].map(\.points)
@@ -52,17 +56,15 @@ struct ManualAssignment {
 
   /// A student can have several rows, such as the team's answers and their own adjustment, unless they overlap.
   private mutating func add(_ row: ManualFile.Row, to owner: Owner) throws(Unreadable) {
-    for other in rows[owner, default: []] {
-      let old = other.points
-      let new = row.points
-      guard old.answers == nil || new.answers == nil, old.adjustment == nil || new.adjustment == nil else {
-        throw Unreadable("already has points on line \(other.line); combine the rows")
-      }
+    func filledColumns(_ row: ManualFile.Row) -> [Bool] {
+      let (points, others) = (row.points, row.arrangements)
+      return [points.answers, points.adjustment, others.lateness.seconds].map { $0 != nil }
+        + [others.extensionDays != nil, others.team != nil]
     }
-    guard let combined = arrangements(of: owner).combined(with: row.arrangements) else {
-      throw Unreadable("already has a lateness, extension or team on an earlier line; combine the rows")
+    for other in rows[owner, default: []]
+    where zip(filledColumns(row), filledColumns(other)).contains(where: { $0 && $1 }) {
+      throw Unreadable("already has an entry in the same column on line \(other.line); combine the rows")
     }
-    arrangements[owner] = combined
     rows[owner, default: []].append(row)
   }
 }

@@ -89,12 +89,9 @@ struct ManualColumns {
   }
 
   func arrangements(in row: [String]) throws(Unreadable) -> Arrangements {
-    var arrangements = Arrangements()
-    arrangements.lateness = try lateness(in: row)
-    arrangements.extensionDays = try extensionDays(in: row)
     let team = cell(.team, in: row)
-    arrangements.team = team.isEmpty ? nil : team
-    return arrangements
+    return try Arrangements(
+      lateness: lateness(in: row), extensionDays: extensionDays(in: row), team: team.isEmpty ? nil : team)
   }
 
   private func lateness(in row: [String]) throws(Unreadable) -> Lateness {

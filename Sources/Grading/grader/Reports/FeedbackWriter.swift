@@ -88,7 +88,7 @@ struct FeedbackWriter {
     // The file has one score, so it cannot include points that differ within a team.
     let manual = rows.allSatisfy { $0.manual == rows[0].manual } ? rows.first?.manual : nil
     let results = GradescopeResults(page.grade, manual: manual ?? ManualPoints(), isHeld: rows.areHeld)
-    try output.write(results.text, to: "\(folder)/results.json")
+    try output.write(results.text(), to: "\(folder)/results.json")
     let bytes = try upload?.contents(page: page.redacted?.html ?? html)
     if let bytes { try Data(bytes).write(to: output.url("\(folder)/\(Self.uploadFile)"), options: .atomic) }
     let cacheEntry = CacheEntry(inputs: inputs, checksum: CRC32.of(bytes ?? []), answers: answers(in: full))

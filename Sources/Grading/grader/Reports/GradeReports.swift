@@ -32,7 +32,7 @@ struct GradeReports: Sendable {
     let folder = Self.folder(of: grade.submission)
     let shown = grade.withoutHiddenDetails
     try output.write(GradePage(grade: shown).html, to: "\(folder)/index.html")
-    try output.write(GradescopeResults(shown).text, to: "\(folder)/results.json")
+    try output.write(GradescopeResults(shown).text(), to: "\(folder)/results.json")
     try output.write(JUnitReport(grade: shown).xml, to: "\(folder)/junit.xml")
     // Written last, so that its presence implies that the other files exist.
     try output.write(grade.json() + "\n", to: "\(folder)/\(Self.gradeFile)")

@@ -31,23 +31,19 @@ extension GradescopeResults {
       if visibility == .visible { return "\(lab.name): \(lab.total)\(lab.uncountedSuffix), \(lab.outcome)" }
       return "\(lab.name): \(lab.wasRun ? "compiled and tested" : lab.outcome)"
     }
-    // The compiler's output follows in full.
-    let gaps = grade.gaps(in: grade.labs.filter { $0.compilerOutput == nil || $0.isHeld })
     let remarks =
       visibility == .visible
-      ? grade.labs.filter(\.counts).flatMap(\.markNotices) + gaps.map(\.text) + grade.allRemarks : grade.remarks
+      ? grade.labs.filter(\.counts).flatMap(\.markNotices) + grade.gaps.map(\.text) + grade.allRemarks : grade.remarks
     let compiler = grade.labs.compactMap { lab in
       lab.compilerOutput.map { "\(lab.name), compiler output:\n\n\($0)" }
     }
     let scaling =
       grade.assignmentPoints.map { " The total of \(maximum.compact) is scaled to \($0.compact) points." } ?? ""
-    let notices = [
-      hasScore ? "" : "Not graded yet. The score of 0 is not a mark; please tell the course staff.",
-      hasScore && grade.isWithheld
-        ? "Your code does not compile here. Fix it and resubmit or, if it compiles for you, tell the course staff."
-        : "",
-    ]
-    let summary = notices + [labs.joined(separator: "\n"), ([grade].olderTestsNotice + scaling).trimmed]
+    let error =
+      "Your code does not compile here. Fix it and resubmit or, if it compiles for you, tell the course staff."
+    let failure = "Not graded yet. The score of 0 is not a mark; please tell the course staff."
+    let notice = hasScore ? (grade.isWithheld ? error : "") : failure
+    let summary = [notice, labs.joined(separator: "\n"), ([grade].olderTestsNotice + scaling).trimmed]
     let paragraphs = summary + compiler + [remarks.joined(separator: "\n")]
     return paragraphs.filter { !$0.isEmpty }.joined(separator: "\n\n").sanitizedExcerpt
   }
@@ -59,7 +55,8 @@ extension GradescopeResults.Test {
     status = test.passed ? .passed : .failed
     name = "\(test.test): \(test.title)"
     number = Self.number(position, in: lab)
-    output = Self.output(of: test, in: lab)
+    let passed = "Passed\(test.seedCount.map { " on \($0)" } ?? "")."
+    output = (test.passed ? passed : test.wasRun ? test.fullReport : "Not run: \(lab.outcome).").sanitizedExcerpt
     tags = [lab.name, test.section]
   }
 
@@ -90,11 +87,6 @@ extension GradescopeResults.Test {
 
   private static func number(_ position: Int, in lab: LabGrade) -> String {
     "\(lab.lesson).\(position)\(lab.stack == .own ? " own stack" : "")"
-  }
-
-  private static func output(of test: TestGrade, in lab: LabGrade) -> String {
-    if test.passed { return "Passed\(test.seedCount.map { " on \($0)" } ?? "")." }
-    return (test.wasRun ? test.fullReport : "Not run: \(lab.outcome).").sanitizedExcerpt
   }
 }
 

@@ -36,12 +36,9 @@ struct ResultColumn {
     let isInColumn = written == nil && columns.pointsRow == nil
     maximumColumns = isInColumn ? try Self.maximumColumns(of: index, heading, in: file, columns) : []
     let rows = file.table.rows
-    let cells: [String] =
-      if let row = columns.pointsRow {
-        isNew ? [] : [rows[row][index]]
-      } else {
-        written.map { [$0] } ?? maximumColumns.flatMap { column in columns.studentRows.map { rows[$0][column] } }
-      }
+    let inColumns = maximumColumns.flatMap { column in columns.studentRows.map { rows[$0][column] } }
+    let inRow = columns.pointsRow.map { Array(rows[$0].dropFirst(existing ?? .max).prefix(1)) }
+    let cells = inRow ?? written.map { [$0] } ?? inColumns
     let stated = try Self.maximum(in: cells, of: heading, in: file, points: points)
     if let stated, let points, stated != points {
       throw CommandError.usage("--points is \(points.compact), but the maximum in \(file.name) is \(stated.compact)")

@@ -6,8 +6,6 @@ import Foundation
 /// The separator, worksheet and header row are detected together. The parse with the most known headings wins.
 struct RosterFile {
   let name: String
-  /// The format of the file, for the roster report.
-  let format: String
   /// The header is the first row, and all rows have its length.
   private(set) var table: ValueTable
 
@@ -29,35 +27,33 @@ struct RosterFile {
       guard isWorkbook || settings.sheet == nil else {
         throw Unreadable("\"sheet\" is set, but this is not an xlsx file")
       }
-      (table, format) = try isWorkbook ? Self.worksheet(in: bytes, settings) : Self.text(in: file, settings)
+      table = try isWorkbook ? Self.worksheet(in: bytes, settings) : Self.text(in: file, settings)
       try alignRows()
     } catch {
       throw CommandError.usage("cannot use the roster \(name): \(error.reason)")
     }
   }
 
-  private static func text(in file: URL, _ settings: GradeSettings) throws(Unreadable) -> (ValueTable, String) {
+  private static func text(in file: URL, _ settings: GradeSettings) throws(Unreadable) -> ValueTable {
     let tables = try ValueTable.candidateParses(of: file, encoding: settings.encoding)
     let best = tables.compactMap { CandidateParse($0, settings) }.max { $0.rank.lexicographicallyPrecedes($1.rank) }
     guard let table = try best?.checkedTable() else { throw noHeader(in: tables, settings) }
-    return (table, "separated by \(table.separator == "\t" ? "tabs" : "\"\(table.separator)\"")")
+    return table
   }
 
-  private static func worksheet(
-    in bytes: [UInt8], _ settings: GradeSettings
-  ) throws(Unreadable) -> (ValueTable, String) {
+  private static func worksheet(in bytes: [UInt8], _ settings: GradeSettings) throws(Unreadable) -> ValueTable {
     let all = try Workbook(bytes).sheets
     let sheets = all.filter { settings.sheet == nil || $0.name.key == settings.sheet?.key }
     if sheets.isEmpty, let wanted = settings.sheet {
       throw Unreadable("it has no sheet \(wanted.quoted), only \(listed(all.map(\.name.quoted)))")
     }
     let rosters = sheets.compactMap { sheet in CandidateParse(sheet.table, settings).map { (sheet.name.quoted, $0) } }
-    guard let (name, candidate) = rosters.first else { throw noHeader(in: sheets.map(\.table), settings) }
+    guard let (_, candidate) = rosters.first else { throw noHeader(in: sheets.map(\.table), settings) }
     guard rosters.count == 1 else {
       throw Unreadable(
         "the sheets \(listed(rosters.map(\.0))) list students; choose one with \"sheet\" in the settings")
     }
-    return (try candidate.checkedTable(), "xlsx, sheet \(name)")
+    return try candidate.checkedTable()
   }
 
   private static func noHeader(in tables: [ValueTable], _ settings: GradeSettings) -> Unreadable {

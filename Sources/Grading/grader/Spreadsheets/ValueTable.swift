@@ -12,14 +12,10 @@ struct ValueTable: Equatable {
 
   init(rows: [[String]]) { self.rows = rows }
 
-  /// Reads a file once with each separator that it might use.
+  /// Reads a file once with each separator that it might use. Excel's `sep=` line leaves only one.
   static func candidateParses(of file: URL, encoding: String.Encoding?) throws(Unreadable) -> [ValueTable] {
     let remedy = "save it as \"CSV UTF-8\", or name its \"encoding\" in the settings"
-    return candidateParses(of: try String(reading: file, legacy: encoding, remedy: remedy))
-  }
-
-  /// The same for a text. Excel's `sep=` line leaves only one separator.
-  static func candidateParses(of text: String) -> [ValueTable] {
+    let text = try String(reading: file, legacy: encoding, remedy: remedy)
     let declared = text.prefixMatch(of: /"?sep=(.)/)?.1.unicodeScalars.first
     let common: [Unicode.Scalar] = [",", ";", "\t", "|"]
     return (declared.map { [$0] } ?? common).map { ValueTable(reading: text, separator: $0) }

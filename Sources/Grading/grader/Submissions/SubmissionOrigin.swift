@@ -21,10 +21,6 @@ extension SubmissionOrigin {
   private struct Record: Decodable {
     let course: String?
     let lessons: [Int]?
-  }
-
-  /// The part of the record that is ignored if it is damaged.
-  private struct Results: Decodable {
     let results: [ShownResult]?
     let rubric: Rubric?
     let swift: CompilerVersion?
@@ -46,9 +42,8 @@ extension SubmissionOrigin {
     let statedVersion = CourseVersion(recordedIn: data) ?? CourseVersion(declaredIn: text)
     guard let version = statedVersion ?? (isCourse ? .second : nil) else { return nil }
 
-    let shown = try? JSONDecoder().decode(Results.self, from: data)
     self.init(
       version: version, lessons: record?.lessons ?? [],
-      results: shown?.results ?? [], rubric: shown?.rubric, swift: shown?.swift)
+      results: record?.results ?? [], rubric: record?.rubric, swift: record?.swift)
   }
 }

@@ -27,7 +27,8 @@ extension UpdateTests {
         to: CourseSettings.file)
       #expect(try update(studentRepo, from: course).text.contains("keeps its own marking rules"))
       #expect(
-        try studentRepo.settings.rubric == Rubric() && studentRepo.exists(lesson.hints) && studentRepo.exists(lesson.note))
+        try studentRepo.settings.rubric == Rubric() && studentRepo.exists(lesson.hints)
+          && studentRepo.exists(lesson.note))
 
       let report = try update(studentRepo, from: course, "--settings", course.url(CourseSettings.file).path).text
       #expect(report.contains("by a new rubric") && report.contains("The hints are withheld"))

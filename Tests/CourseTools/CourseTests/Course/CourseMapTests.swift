@@ -38,7 +38,7 @@ struct CourseMapTests {
   func suggestsFirstLesson() throws {
     try withLesson("hole(\"1.1\")\nhole(\"1.2\")\n") { checkout in
       let lines = try lines(of: checkout)
-      #expect(lines.contains("  1  Leader election          0 of 2      0 of 2      0 of 5  not started"))
+      #expect(lines.contains("  1  Leader election          0 of 2      0 of 2    0 of 100  not started"))
       #expect(!lines.contains { $0.contains("Log replication") }, "it is not handed out yet")
       #expect(lines.last == "Next: start lesson 1 with `swift run lab start 1`")
     }
@@ -110,8 +110,8 @@ struct CourseMapTests {
         files: try checkout.checksum(of: Lesson.all[0]))
       try checkout.save(progress)
       let lines = try lines(of: checkout)
-      #expect(lines.contains("  1  Leader election          1 of 2      1 of 2      3 of 5  in progress"))
-      #expect(lines.contains("     total                    1 of 2      1 of 2      3 of 5"))
+      #expect(lines.contains("  1  Leader election          1 of 2      1 of 2   60 of 100  in progress"))
+      #expect(lines.contains("     total                    1 of 2      1 of 2   60 of 100"))
       // The document is the JSON form of the map.
       let document = try CourseMap(of: checkout).document
       #expect(document.lessons[0].openHoles == ["1.2"])

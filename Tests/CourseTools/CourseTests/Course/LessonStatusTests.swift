@@ -17,7 +17,8 @@ struct LessonStatusTests {
     LessonStatus(
       lesson: Lesson.all[0], open: open, holes: open.isEmpty ? 3 : open.count,
       tests: passed.enumerated().map { Progress.Test(test: "A/t\($0)", points: 2, passed: $1) },
-      suite: suite, hasStarted: hasStarted, hasChanged: hasChanged, isBroken: isBroken, mark: Mark(of: [], inLab: 1, by: Rubric()))
+      suite: suite, hasStarted: hasStarted, hasChanged: hasChanged, isBroken: isBroken,
+      mark: Mark(of: [], inLab: 1, by: Rubric()))
   }
 
   @Test("the next step is to start the lesson, then fill the holes, then pass the tests")

@@ -117,11 +117,10 @@ struct MarkTests {
     #expect(#expect(throws: CommandError.self) { try settings("{ \(json) }") }?.message.contains(cause) == true)
   }
 
-  @Test("a rubric inherits from the course's")
+  @Test("settings can refer to the course's rubric")
   func inheritsRubric() throws {
     let recommended = try Checkout.repository.settings.rubric
     #expect(try settings(#"{ rubric: "course" }"#).rubric == recommended)
-    #expect(try settings("{ rubric: { safetyCap: 40 } }").rubric.testWeights == recommended.testWeights)
     #expect(try settings("{ rubric: { testWeights: {} } }").rubric.testWeights == [:])
   }
 

@@ -60,7 +60,9 @@ struct SubmissionArchiveTests {
     }
   }
 
-  @Test("answers are packed as UTF-8, and a file that is not Unicode is reported", arguments: [String.Encoding.utf16, .isoLatin1])
+  @Test(
+    "answers are packed as UTF-8, and a file that is not Unicode is reported",
+    arguments: [String.Encoding.utf16, .isoLatin1])
   func convertsAnswers(encoding: String.Encoding) throws {
     try withWork { checkout in
       try #require("Zoë votes.".data(using: encoding)).write(to: checkout.url(lesson.answers))
@@ -72,7 +74,9 @@ struct SubmissionArchiveTests {
 
   @Test("the archive has exactly the sources that SwiftPM finds")
   func agreesWithSwiftPM() throws {
-    let others = ["A.playground/B", "A.docc/C", "A.xcassets/D", "A.xcodeproj/E", ".old/F", "v1.0/G", "Tests/H", "I.swift/J"]
+    let others = [
+      "A.playground/B", "A.docc/C", "A.xcassets/D", "A.xcodeproj/E", ".old/F", "v1.0/G", "Tests/H", "I.swift/J",
+    ]
     try withCheckout(of: files + others.map { "\(lesson.labFolder)/\($0).swift" } + ["Shared/K.swift"]) { checkout in
       for (link, destination) in [("Linked", "../../Shared"), ("Broken.swift", "nowhere")] {
         try FileManager.default.createSymbolicLink(
@@ -135,7 +139,8 @@ struct SubmissionArchiveTests {
       -> [String]
     {
       let status = LessonStatus(
-        lesson: lesson, open: open, holes: 3, tests: tests, hasChanged: changed, isBroken: hasCompileError, mark: Mark(of: [], inLab: 1, by: Rubric()))
+        lesson: lesson, open: open, holes: 3, tests: tests, hasChanged: changed, isBroken: hasCompileError,
+        mark: Mark(of: [], inLab: 1, by: Rubric()))
       let manifest = SubmissionArchive.Manifest(version: nil, lessons: [1], files: files)
       return SubmissionReceipt(archive: "a.zip", manifest: manifest, statuses: [status]).document.warnings
     }

@@ -55,7 +55,7 @@ struct ReportTests {
         B
           open     0/5      -  0.13 s  worse  a title
 
-        1 of 3 tests passed, 2 open, 5 of 15 points.
+        1 of 3 tests passed, 2 open.
 
         1 other test reached an open hole and cannot be judged yet.
 
@@ -173,7 +173,7 @@ struct ReportTests {
   func showsSuccess() {
     let grade = Grade(lesson: lesson, source: .reference, results: [result("A/good")])
     let text = Report(grade: grade, terminal: terminal).text
-    #expect(text.hasSuffix("1 of 1 test passed, 5 of 5 points."))
+    #expect(text.hasSuffix("1 of 1 test passed."))
     #expect(Report(grade: grade, next: "NEXT", terminal: terminal).text == text + "\n\nNEXT")
     #expect(text.hasPrefix("Lesson 1, leader election: the reference solution in Sources/1-LeaderElection"))
   }

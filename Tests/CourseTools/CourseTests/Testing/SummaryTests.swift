@@ -57,7 +57,7 @@ struct SummaryTests {
       report(events: 3).summary(fitting: 38) == """
         Lesson 1, leader election: your files in Labs/1-LeaderElection
           Votes 1/1  LongRuns 0/1
-        1 of 2 tests passed, 1 failed, 1 of 2 points.
+        1 of 2 tests passed, 1 failed.
 
         FAIL  LongRuns/bad: a title
         Rule: Election Safety (§5.2; safety)

@@ -68,7 +68,9 @@ struct ArrangementsTests {
 
   @Test(
     "a typed team is a team, means none, or is refused as ambiguous",
-    arguments: [("0", "80.00"), ("none", "0.00"), ("-", "0.00"), ("N/A", "0.00"), ("solo", nil), ("nil", nil), ("🙂", nil)])
+    arguments: [
+      ("0", "80.00"), ("none", "0.00"), ("-", "0.00"), ("N/A", "0.00"), ("solo", nil), ("nil", nil), ("🙂", nil),
+    ])
   func readsTeamName(team: String, teammateMark: String?) throws {
     try SampleFolder.with(points: ["ann": 80], manual: "student,team\nAnn,\(team)\nBen,\(team)") { folder in
       let report = try folder.merge(roster: Self.roster(), options: ["--missing", "zero"])

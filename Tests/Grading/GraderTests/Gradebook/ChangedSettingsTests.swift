@@ -9,7 +9,7 @@ import Testing
 
 @Suite("Changing the settings of a grade folder", .deadline)
 struct ChangedSettingsTests {
-  private static let lateRule = "late: { percentPerDay: 10, atMost: 50 }"
+  private static let lateRule = "late: { percentPerDay: 10, atMost: 10 }"
 
   private func plan(_ rubric: Rubric, stored: GradingPlan?) throws -> GradingPlan {
     var options = try GradeOptions.sample("--labs 1 --seed-base 7")
@@ -63,7 +63,7 @@ struct ChangedSettingsTests {
       let reports = GradeReports(in: folder.url("new"))
       let grade = try #require(reports.readGrades().first)
       #expect(grade.mark == 100 && grade.labs[0].causes.isEmpty && grade.labs[0].markNotices.isEmpty)
-      #expect(try !(GradePage(grade: grade).html + GradescopeResults(grade).text).contains("two leaders"))
+      #expect(try !(GradePage(grade: grade).html + GradescopeResults(grade).text()).contains("two leaders"))
 
       let stored = try reports.readPlan()
       let options = try GradebookOptions().inheriting(from: reports, on: .silent)

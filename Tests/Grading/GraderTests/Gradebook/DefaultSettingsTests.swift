@@ -56,7 +56,8 @@ struct DefaultSettingsTests {
     }
   }
 
-  @Test("an existing folder keeps its rubric, or its lack of one", arguments: [(3, nil), (3, "rubric: null"), (4, nil)])
+  @Test(
+    "an existing folder keeps its rubric, or its lack of one", arguments: [(3, nil), (3, "rubric: null"), (4, nil)])
   func existingFolder(version: Int, file: String?) throws {
     let plan = try #require(try GradeReports(in: Fixture.url("grades-\(version)")).readPlan())
     let rubric = try withSettings(file: file) { options, context in

@@ -21,7 +21,8 @@ struct EntryHistoryTests {
 
   /// Runs `body` after a first command, with `manual` entered since.
   private func withFolder(
-    _ points: [String: Int] = first, roster: String = canvas, manual: String? = nil, _ body: (SampleFolder) throws -> Void
+    _ points: [String: Int] = first, roster: String = canvas, manual: String? = nil,
+    _ body: (SampleFolder) throws -> Void
   ) throws {
     try SampleFolder.with(points: points) { folder in
       try folder.merge(roster: roster, settings: Self.lateRule)
@@ -51,7 +52,8 @@ struct EntryHistoryTests {
       for (time, attempt) in zip(1..., [Self.second, SampleGrades.grade("ann_4101_903_a", points: 100)]) {
         try folder.receive([attempt], at: time)
         let report = try folder.merge()
-        #expect(try folder.column("result") == ["", ""] && !folder.column("ID", in: "grades/roster.csv").contains("4101"))
+        #expect(
+          try folder.column("result") == ["", ""] && !folder.column("ID", in: "grades/roster.csv").contains("4101"))
         #expect(try folder.feedback(for: attempt.submission).contains("no mark yet"))
         #expect(try folder.feedback("results.json", for: attempt.submission).contains("not a mark"))
         try confirm(report, in: folder)
@@ -87,7 +89,8 @@ struct EntryHistoryTests {
   func withoutSubmission() throws {
     for (entry, mark) in [("answers (max 25)\n4101,25\n4102,0", ""), ("days late\n4102,2", "80.00")] {
       try withFolder(manual: "student,\(entry)") { folder in
-        try folder.receive([SampleGrades.grade("ben_LATE_4102_902_a", points: 100)], at: 1, options: ["--points", "100"])
+        try folder.receive(
+          [SampleGrades.grade("ben_LATE_4102_902_a", points: 100)], at: 1, options: ["--points", "100"])
         #expect(try folder.column("result")[1] == mark)
       }
     }
@@ -128,7 +131,8 @@ struct EntryHistoryTests {
     }
   }
 
-  @Test("a resubmission needs no confirmation with a fresh worksheet, or without a late rule", arguments: [false, true])
+  @Test(
+    "a resubmission needs no confirmation with a fresh worksheet, or without a late rule", arguments: [false, true])
   func acceptsFreshWorksheet(hasRule: Bool) throws {
     let name = "Ann_5_assignsubmission_file"
     try withFolder([name: 60], roster: Self.worksheet("Submitted for grading", modified: "Monday")) { folder in
@@ -166,7 +170,8 @@ struct EntryHistoryTests {
   @Test("version 7's class.json is read")
   func readsStoredRecords() throws {
     try SampleFolder.with(points: Self.first, manual: "student,adjustment\n4101,-5") { folder in
-      try folder.files.write(String(contentsOf: Fixture.url("class-7/class.json"), encoding: .utf8), to: "grades/class.json")
+      try folder.files.write(
+        String(contentsOf: Fixture.url("class-7/class.json"), encoding: .utf8), to: "grades/class.json")
       #expect(try folder.merge().contains("has the adjustment for another attempt"))
     }
   }

@@ -107,7 +107,7 @@ struct GradeFolderTests {
         try MergeCommand(parsing: arguments).run(in: OutputRecorder().context(in: folder))
       }
       try SampleGrades.write(
-        [SampleGrades.grade("a_101_901_x", points: 80), SampleGrades.grade("a_101_902_x", points: 40)],
+        [SampleGrades.grade("a_101_901_x", points: 50), SampleGrades.grade("a_101_902_x", points: 80)],
         to: folder.url("a"))
       try folder.write("name,id,days late\na,101,1\n", to: "class.csv")
       try folder.write(#"{"late": {"percentPerDay": 50}}"#, to: "late.json")
@@ -115,7 +115,7 @@ struct GradeFolderTests {
       try merge("@a --output @latest --attempts latest")
       for name in ["class.csv", "late.json"] { try FileManager.default.removeItem(at: folder.url(name)) }
       try merge("@best @a --output @all")
-      #expect(try folder.text(of: "all/roster.csv").hasSuffix("a,101,4.00\n"))
+      #expect(try folder.text(of: "all/roster.csv").hasSuffix("a,101,5.00\n"))
       let error = #expect(throws: CommandError.self) { try merge("@best @latest --output @mixed") }
       #expect(error?.message.contains("different --attempts") == true)
       try folder.write("{", to: "a/submissions/a_101_902_x/grade.json")

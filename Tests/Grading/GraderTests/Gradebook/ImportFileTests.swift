@@ -158,7 +158,8 @@ struct ImportFileTests {
   func keepsGradescopeQuestions() throws {
     let roster = "SID,Total Score,Max Points,1: Autograder (80.0 pts),2: Answers (25.0 pts)\n7,85,105,80,5"
     #expect(try MergeResult(points: ["7": 50], roster: roster).refusal.contains("1: Autograder (80.0 pts)"))
-    let result = try MergeResult(points: ["7": 50], roster: roster, settings: #"{"column": "1: Autograder (80.0 pts)"}"#)
+    let result = try MergeResult(
+      points: ["7": 50], roster: roster, settings: #"{"column": "1: Autograder (80.0 pts)"}"#)
     #expect(result.importFile == "SID,1: Autograder (80.0 pts)\n7,40.00\n")
   }
 
@@ -181,7 +182,8 @@ struct ImportFileTests {
   @Test("a bonus that Moodle would ignore is listed for review")
   func holdsMoodleBonus() throws {
     try SampleFolder.with(points: ["ann": 100], manual: "student,adjustment\nann,5") { folder throws in
-      #expect(try folder.merge(roster: "Identifier,Name,Grade\nParticipant 1,ann,").contains("earned 105.00, but Moodle"))
+      #expect(
+        try folder.merge(roster: "Identifier,Name,Grade\nParticipant 1,ann,").contains("earned 105.00, but Moodle"))
     }
   }
 

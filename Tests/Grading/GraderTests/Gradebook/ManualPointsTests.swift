@@ -92,7 +92,7 @@ struct ManualPointsTests {
   @Test(
     "an invalid row is refused with its line, and nothing is written",
     arguments: [
-      ("anne,1,,", "matches no student"), ("lee,1,,", "ambiguous"), ("ann,1,,\nANN,2,,", "already has points"),
+      ("anne,1,,", "matches no student"), ("lee,1,,", "ambiguous"), ("ann,1,,\nANN,2,,", "already has an entry"),
       ("ann,NaN,,", "expected a number"), ("ann,1 0,,", "expected a number"), ("ann,11,,", "from 0 to 10"),
       ("ann,1,101,", "from -100"), ("ann,7,5,,", "one number"), ("ann,7,5", "one number"), ("ann,1.000,,", "thousands"),
       ("ann,1,,a, b", "no heading"), (",1,,", "student is missing"), ("ann,1,,\"a", "never closed"),

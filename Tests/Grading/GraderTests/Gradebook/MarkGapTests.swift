@@ -147,7 +147,8 @@ struct MarkGapTests {
 
   @Test("a compile error that the student saw gives 0")
   func givesZero() throws {
-    try withFolder(of: grade(state: .notCompiled(Self.compileError), shown: Self.shown(0, compiled: false))) { folder throws in
+    try withFolder(of: grade(state: .notCompiled(Self.compileError), shown: Self.shown(0, compiled: false))) {
+      folder throws in
       #expect(try !folder.merge().contains("review") && folder.column("result") == ["0.00"])
     }
   }

@@ -18,7 +18,7 @@ struct MatchingTests {
     let points = ["abbotada_4101_901_a": 100, "brookben_4102_902_a": 50, "leesam_4103_903_a": 10]
     for settings in [nil, #"{"column": "Raft"}"#, #"{"column": "raft (7002)"}"#] {
       let result = try MergeResult(points: points, roster: roster, settings: settings)
-      #expect(result.marks(in: "Raft (7002)") == ["Manual Posting", "20.00", "20.00", "10.00", ""])
+      #expect(result.marks(in: "Raft (7002)") == ["20.00", "20.00", "10.00"])
       #expect(result.report.contains("\"Lee, Sam\" (line 6) has this name, but not the ID 4103"))
     }
   }

@@ -49,7 +49,7 @@ struct MergeResult {
 
   /// The cells below a heading of the import file, or the reason why there are none.
   func marks(in heading: String = "Raft") -> [String] {
-    for table in ValueTable.candidateParses(of: importFile ?? "") {
+    for table in ",;\t|".unicodeScalars.map({ ValueTable(reading: importFile ?? "", separator: $0) }) {
       guard let column = table.rows.first?.firstIndex(of: heading) else { continue }
       return table.rows.dropFirst().map { $0[column] }
     }

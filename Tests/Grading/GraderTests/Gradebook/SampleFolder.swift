@@ -25,7 +25,9 @@ struct SampleFolder {
 
   /// Adds later submissions with a command, which sees the folder as it was before them.
   @discardableResult
-  func receive(_ grades: [SubmissionGrade], at time: Int, roster: String? = nil, options: [String] = []) throws -> String {
+  func receive(_ grades: [SubmissionGrade], at time: Int, roster: String? = nil, options: [String] = []) throws
+    -> String
+  {
     let grades = grades.map { grade in
       var grade = grade
       grade.attempt?.received = time

@@ -37,7 +37,7 @@ struct BatchTests {
       #expect(GradeReports(in: URL(filePath: output)).readGrades().map(\.isolation) == [.current, .current])
 
       let path = "grades/\(GradeReports.folder(of: "cyd"))/grade.json"
-      try folder.write(folder.text(of: path).replacing("\"visible\"", with: "\"hidden\""), to: path)
+      try folder.write(folder.text(of: path).replacing("\"digest\" : \"", with: "\"digest\" : \"0"), to: path)
       try batch.discardAlteredGrades()
       #expect(GradeReports(in: URL(filePath: output)).readGrades().map(\.submission) == ["ann"])
     }

@@ -36,7 +36,8 @@ struct FeedbackTests {
     grade.attempt = Attempt(named: grade.submission)
     let settings = try GradeSettings("{ late: { percentPerDay: 10 } }", named: "")
     let gradebook = Gradebook([grade], by: settings)
-    let page = GradePage(grade: grade, rows: gradebook.rows, settings: settings).html
+    let row = gradebook.row(grade, among: [grade], of: "doe", Arrangements(lateness: .days(1)), ManualPoints())
+    let page = GradePage(grade: grade, rows: [row], settings: settings).html
     // These phrases must appear in order, before the first section.
     var unreadText = page.split(separator: "<h2")[0]
     for part in [
@@ -46,7 +47,7 @@ struct FeedbackTests {
       unreadText = unreadText[try #require(unreadText.firstRange(of: part), "\(part)").upperBound...]
     }
     #expect(page.contains("&lt;script&gt;") && !page.contains("Liveness") && !page.contains("forgery"))
-    #expect(GradeTable(gradebook: gradebook).csv.contains("forgery,96,100"))
+    #expect(GradeTable(gradebook: gradebook).csv.contains("forgery\",96,100"))
   }
 
   /// The cap limits the mark to 60 after a safety violation or a crash. Only a grade from course version 4 has a

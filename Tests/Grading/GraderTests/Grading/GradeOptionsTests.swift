@@ -22,7 +22,8 @@ struct GradeOptionsTests {
 
   @Test("a folder supplies the options that a later command omits, and names a different list of labs")
   func inheritsPlan() throws {
-    let first = try GradeOptions.sample("--labs 2,9 --seeds 3 --own-seeds --cumulative --time-limit 900 --memory-limit 99")
+    let first = try GradeOptions.sample(
+      "--labs 2,9 --seeds 3 --own-seeds --cumulative --time-limit 900 --memory-limit 99")
     let plan = try GradingPlan.sample(for: first)
     var later = try GradeOptions.sample("")
     later.inherit(from: plan, visibility: .hidden)

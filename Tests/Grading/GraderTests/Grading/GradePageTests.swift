@@ -12,7 +12,7 @@ struct GradePageTests {
   func showsAllResults() {
     let page = GradePage(grade: SampleGrades.alice).html
     for part in [
-      "<h1>alice</h1>", "<p class=\"total\">3 of 9 points</p>", "A.swift:1:1: error: what?",
+      "<h1>alice</h1>", "<p class=\"total\">Mark: 33.33 of 100</p>", "A.swift:1:1: error: what?",
       "notes.txt was left out", "the run took 4000 MiB of memory", "Votes/late: what it is about</h3>",
       "S1 becomes leader of term 2 with the votes of {S1}", "<pre>S1  S2  S3\no─────&gt;</pre>",
       "Failed on: 3 servers with seed 18446744073709551615, 5 servers with seed 7.",

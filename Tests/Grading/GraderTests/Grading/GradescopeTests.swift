@@ -13,7 +13,7 @@ struct GradescopeTests {
   private static let visibilities: Set = ["visible", "hidden", "after_due_date", "after_published"]
 
   private func resultsJSON(_ grade: SubmissionGrade) throws -> [String: Any] {
-    let data = Data(try GradescopeResults(grade).text.utf8)
+    let data = Data(try GradescopeResults(grade).text().utf8)
     return try #require(try JSONSerialization.jsonObject(with: data) as? [String: Any])
   }
 
@@ -62,7 +62,8 @@ struct GradescopeTests {
   }
 
   @Test(
-    "test scores add up to the submission's score, and test numbers are unique", arguments: [SampleGrades.alice, SampleGrades.bob])
+    "test scores add up to the submission's score, and test numbers are unique",
+    arguments: [SampleGrades.alice, SampleGrades.bob])
   func scoresAddUp(grade: SubmissionGrade) throws {
     let tests = try tests(grade)
     // Each lab has an entry for its mark.
@@ -101,6 +102,7 @@ struct GradescopeTests {
 
         A.swift:1:1: error: what?
 
+        lab 2: does not compile: A.swift:1:1: error: what?
         Labs/1-LeaderElection/notes.txt was left out: it is not Swift
         lab 1: the run took 4000 MiB of memory
         """)

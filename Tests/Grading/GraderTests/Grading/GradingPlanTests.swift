@@ -65,7 +65,6 @@ struct GradingPlanTests {
     "a changed option is reported by name",
     arguments: [
       ("--seeds 9", "different --seeds"), ("--time-limit 60", "different --time-limit"),
-      ("--parts", "different --parts"),
       ("--own-seeds", "different --own-seeds"),
     ])
   func namesDifferences(option: String, expectedText: String) throws {

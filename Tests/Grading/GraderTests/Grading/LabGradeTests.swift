@@ -70,7 +70,7 @@ struct LabGradeTests {
     #expect(lab.remarks.contains("not deterministic in 1 test"))
   }
 
-  @Test("points from self-reported results are flagged and totaled in a remark")
+  @Test("self-reported results are flagged")
   func flagsSelfReportedResults() throws {
     var selfReportedReference = reference
     selfReportedReference.reported = [selfReportedReference.judged.removeLast()]
@@ -78,7 +78,6 @@ struct LabGradeTests {
       target, .tested(SuiteRunner.Outcome(results: [result("A/a"), result("A/b")])), reference: selfReportedReference,
       plan: try plan(), remarks: [], seconds: 1)
     #expect(lab.points == 100 && lab.tests.map(\.isReported) == [false, true])
-    #expect(lab.remarks == ["50 points from self-reported results, which can be forged"])
   }
 
   @Test("a test that terminates its process is reported with the reason and a replay command")

@@ -78,7 +78,8 @@ struct ClassDownloadTests {
         try Data(makeDownload([upload])).write(to: folder.url(path))
       }
       try folder.write("id,name,groups\n4101,Ada,Monday\n4102,Ben Brook,Monday", to: "roster.csv")
-      var roster = try Roster(RosterFile(at: folder.url("roster.csv"), settings: GradeSettings()), settings: GradeSettings())
+      var roster = try Roster(
+        RosterFile(at: folder.url("roster.csv"), settings: GradeSettings()), settings: GradeSettings())
       roster.assign(1, to: "Red")
       let students = StudentNames(on: RosterMatcher(roster, authors: []))
       let list = try SubmissionList([folder.url(path).path], output: "", students: students, scratch: folder.url("new"))

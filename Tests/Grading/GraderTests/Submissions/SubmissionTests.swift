@@ -110,7 +110,6 @@ struct SubmissionTests {
       submission.remarks == [
         "R/Labs/1-LeaderElection/a.out: skipped because only Swift files are graded",
         "R/Package.swift, R/Tests, R/Sources and 1 more: skipped because only files in the lab folders are graded",
-        "submission.json: skipped because it is damaged, so the marks that the student saw are unknown",
       ])
   }
 

@@ -139,7 +139,7 @@ struct GradeFolderVersionTests {
     try withFolders { folder in
       func mark(in name: String) -> Double? { GradeReports(in: folder.url(name)).readGrades().first?.mark }
       try folder.write("{ rubric: { safetyCap: 70 } }", to: "s.json")
-      #expect(refusal(of: "merge @3 --settings @s.json --output @new", in: folder).contains("counts other tests"))
+      #expect(refusal(of: "merge @3 --settings @s.json --output @new", in: folder).contains("without a rubric"))
       #expect(refusal(of: "merge @4 --settings @s.json --output @4", in: folder).contains("different rubric"))
       try run("merge @4 --settings @s.json --output @new", in: folder)
       #expect(refusal(of: "merge @4 @new --output @both", in: folder).contains("different rubric"))

@@ -21,7 +21,9 @@ struct SubmissionVersionTests {
   }
 
   /// The grade of a submission whose lab ends in this state.
-  private func grade(_ submission: Submission, as state: LabGrade.State = .notCompiled("error")) throws -> SubmissionGrade {
+  private func grade(_ submission: Submission, as state: LabGrade.State = .notCompiled("error")) throws
+    -> SubmissionGrade
+  {
     var grade = SampleGrades.grade("alice", points: 0, state: state)
     grade.record(submission.origin, by: try makeGrader().plan)
     return grade
