@@ -171,9 +171,10 @@ struct Gradebook {
     let counting = ungraded != nil ? nil : rule == .latest ? stored.possiblyLatest : stored
     let unconfirmed = history.update(owner, attempts: counting, latenessOf: settings.late == nil ? nil : sender)
 
-    let graded = unconfirmed.isEmpty ? stored.map(points.releasing) : stored
+    let applied = unconfirmed.isEmpty ? points : ManualPoints()
+    let graded = stored.map(applied.releasing)
     let choice = AttemptChoice(
-      among: graded.map { row($0, among: graded, of: student, arrangements, points) }, by: rule)
+      among: graded.map { row($0, among: graded, of: student, arrangements, applied) }, by: rule)
     if graded.count > 1 { choices.append((student, choice)) }
     let best = choice.selected.max { ($0.result ?? -1) <= ($1.result ?? -1) }
     // An attempt without a conclusive grade might be the one that counts.

@@ -340,14 +340,15 @@ struct UpdateTests {
         )
         .markedDifferently.map(\.lesson)
       }
-      #expect(try labsMarkedDifferently(after: "{ rubric: {} }", in: CourseSettings.file) == [1, 2])
+      #expect(try labsMarkedDifferently(after: "{ rubric: { safetyCap: 50 } }", in: CourseSettings.file) == [1, 2])
       #expect(try labsMarkedDifferently(after: "// only a comment", in: testPath) == [])
       #expect(try labsMarkedDifferently(after: "let other = 1", in: toolPath) == [])
       #expect(try labsMarkedDifferently(after: "let limit = 1", in: "Tests/LabSuite/Lab.swift") == [1, 2, 3])
       try course.write("struct A { func a() {} }", to: "\(second.testFolder)/Tests.swift")
       #expect(try labsMarkedDifferently(after: "A/a 5", in: "\(second.testFolder)/points.txt") == [2])
       #expect(
-        try labsMarkedDifferently(after: #"{ rubric: { testWeights: { "2": { A: 2 } } } }"#, in: CourseSettings.file)
+        try labsMarkedDifferently(
+          after: #"{ rubric: { safetyCap: 50, testWeights: { "2": { A: 2 } } } }"#, in: CourseSettings.file)
           == [2])
       try course.write("let seeds = 9", to: testPath)
       #expect(try update(studentRepo, from: course).text.contains("test them again:\n  Lab 1: its tests changed.\n\n"))

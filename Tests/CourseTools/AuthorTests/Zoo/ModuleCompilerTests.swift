@@ -182,14 +182,19 @@ struct ModuleCompilerTests {
     }
   }
 
-  @Test("Package.swift gives a student's code no compiler settings, which is what the grader assumes")
+  @Test("Package.swift gives a student's code no settings but the modules that the grader hides too")
   func studentSettings() throws {
     try withCheckout(of: []) { scratch in
       // `RAFTLABS_MINE` lists the lessons to build from the student's files.
       let environment = PackageBuild.inheritedEnvironment.merging(["RAFTLABS_MINE": "1"]) { $1 }
       let build = try ModuleBuild(["submission-1"], of: .repository, environment: environment, in: Folder(scratch.root))
       let lab = try build.module("LeaderElection")
-      #expect(lab.settings.isEmpty && lab.sources.allSatisfy { $0.contains("/Labs/") } && !lab.sources.isEmpty)
+      let hidden = Set(lab.settings.filter { $0 != "-module-alias" }.map { String($0.prefix { $0 != "=" }) })
+      #expect(
+        hidden.isSuperset(of: ["Simulator", "LabSuite", "Bytes", "LogReplication"])
+          && hidden.isDisjoint(with: lab.imports))
+      #expect(!hidden.contains { $0.hasPrefix("-") })
+      #expect(lab.sources.allSatisfy { $0.contains("/Labs/") } && !lab.sources.isEmpty)
     }
   }
 }
