@@ -39,7 +39,7 @@ struct Handout: Equatable {
     files.append(File(path: "README.md", text: HandoutReadme(selection: selection, settings: settings).text))
     files.append(File(path: ClassroomWorkflow.path, text: ClassroomWorkflow.text))
     files += selection.lessons.map { File(path: $0.answers, text: WrittenQuestions(of: $0, in: course).template) }
-    if settings != CourseSettings() { files.append(File(path: CourseSettings.file, text: try settings.json() + "\n")) }
+    files.append(File(path: CourseSettings.file, text: try settings.json() + "\n"))
     self.selection = selection
     self.starterFiles = starterFiles
     self.settings = settings

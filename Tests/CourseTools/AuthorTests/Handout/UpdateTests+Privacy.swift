@@ -21,6 +21,7 @@ extension UpdateTests {
   @Test("an update gives the course's rubric to a repository that has none")
   func addsRubric() throws {
     try withStudentRepo { course, studentRepo in
+      try studentRepo.write("{ withholdHints: false }", to: CourseSettings.file)
       try course.write("{ rubric: { safetyCap: 50 } }", to: CourseSettings.file)
       #expect(try update(studentRepo, from: course).text.contains("by a new rubric"))
       #expect(try studentRepo.settings.rubric.safetyCap == 50)
@@ -30,7 +31,6 @@ extension UpdateTests {
   @Test("an update changes the marking rules only on request, and copies only the public settings")
   func keepsMarkingRules() throws {
     try withStudentRepo { course, studentRepo in
-      _ = try update(studentRepo, from: course)
       try course.write("note", to: lesson.note)
       try course.write(
         #"{ rubric: { safetyCap: 50 }, withholdHints: true, withholdNotes: true, submissions: { a: "secret" } }"#,
