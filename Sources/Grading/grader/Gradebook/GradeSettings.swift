@@ -64,8 +64,7 @@ struct GradeSettings: Equatable {
   /// Refuses the other settings.
   func checkWithoutRoster() throws {
     guard self == withoutRoster else {
-      throw CommandError.usage(
-        "some settings, such as \"column\", describe the roster, but no --roster was given")
+      throw CommandError.usage("some settings, such as \"column\", describe the roster, but no --roster was given")
     }
   }
 }

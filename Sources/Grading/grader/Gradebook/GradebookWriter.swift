@@ -18,13 +18,13 @@ struct GradebookWriter {
   /// The folders that are merged into this one.
   private let parts: [GradeReports]
 
-  /// Reads the files that the options name.
-  init(_ options: GradebookOptions, labs: [Lesson], reports: GradeReports, parts: [GradeReports] = [], course: Checkout)
+  /// Reads the files that the options name. `parts` are the folders to merge; it is nil if submissions are to be graded.
+  init(_ options: GradebookOptions, labs: [Lesson], reports: GradeReports, parts: [GradeReports]?, course: Checkout)
     throws
   {
     self.options = options
     self.reports = reports
-    self.parts = parts
+    self.parts = parts ?? []
     let settings = try GradeSettings(options, labs: labs.map(\.number))
     self.settings = settings
     questions = Dictionary(uniqueKeysWithValues: labs.map { ($0.number, WrittenQuestions(of: $0, in: course)) })
@@ -32,7 +32,7 @@ struct GradebookWriter {
       try Roster(RosterFile(at: URL(filePath: path), settings: settings), settings: settings, points: options.points)
     }
     roster = try options.roster.map(read)
-    for folder in [reports] + parts {
+    for folder in [reports] + self.parts {
       var lastRoster = roster
       if let current = options.roster, let path = try folder.rosterCopy(),
         !FileManager.default.contentsEqual(atPath: path, andPath: current)
@@ -41,21 +41,20 @@ struct GradebookWriter {
         lastRoster = try? read(path)
         if let lastRoster { previousRosters.append((lastRoster, path)) }
       }
-      records += try records(in: folder, with: lastRoster ?? roster)
+      let stored = try folder.readGradebookOptions() ?? options
+      let mayChangeAttempts = parts?.isEmpty != true || !previousRosters.isEmpty || stored.rule != options.rule
+      guard mayChangeAttempts, let manual = try folder.readManualFile(encoding: settings.encoding),
+        case let grades = folder.readAbridgedGrades(), !grades.isEmpty
+      else {
+        records += stored.students ?? []
+        continue
+      }
+      // What was entered since the folder's last command belongs to the attempts that the instructor saw there.
+      records += try Gradebook(
+        grades, ungraded: folder.readUngraded(counting: stored.rule), counting: stored.attempts, by: settings,
+        of: lastRoster ?? roster, manual: manual, records: stored.students ?? []
+      ).storedRecords
     }
-  }
-
-  /// What was entered since a folder's last command belongs to the attempts that the instructor saw there.
-  private func records(in folder: GradeReports, with roster: Roster?) throws -> [StudentRecord] {
-    let stored = try folder.readGradebookOptions()
-    guard let manual = try folder.readManualFile(encoding: settings.encoding), !folder.gradeFiles.isEmpty else {
-      return stored?.students ?? []
-    }
-    return try Gradebook(
-      folder.readAbridgedGrades(), ungraded: folder.readUngraded(counting: options.rule),
-      counting: stored == nil ? options.attempts : stored?.attempts, by: settings, of: roster, manual: manual,
-      records: stored?.students ?? []
-    ).storedRecords
   }
 
   /// The students on the roster or, without one, those who have these grades.

@@ -35,7 +35,8 @@ struct GradeCommand {
       isNewFolder: stored == nil || reports.readGradebookOptions() == nil, in: context)
     let choice = RubricChoice(given: given, inherited: options.gradebook, in: context)
     options.rubric = try stored.flatMap(choice.rubric) ?? choice.rubric(for: options.labs)
-    let writer = try GradebookWriter(options.gradebook, labs: options.labs, reports: reports, course: context.checkout)
+    let writer = try GradebookWriter(
+      options.gradebook, labs: options.labs, reports: reports, parts: nil, course: context.checkout)
     let scratch = FileManager.default.temporaryDirectory.appending(path: "downloads-\(UUID().uuidString)")
     defer { try? FileManager.default.removeItem(at: scratch) }
     let ungraded = try reports.readUngraded(counting: options.gradebook.rule)

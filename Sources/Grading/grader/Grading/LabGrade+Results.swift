@@ -10,8 +10,7 @@ extension LabGrade {
   ///   - remarks: the remarks so far.
   init(
     _ target: GradingTarget, _ labResult: LabTester.LabResult, reference: ReferenceResults, plan: GradingPlan,
-    remarks: [String],
-    seconds: Double
+    remarks: [String], seconds: Double
   ) {
     var remarks = remarks
     let state: State

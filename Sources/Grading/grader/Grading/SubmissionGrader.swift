@@ -30,9 +30,7 @@ struct SubmissionGrader: Sendable {
     return result
   }
 
-  private func grade(
-    _ target: GradingTarget, of submission: Submission, from seedBase: UInt64
-  ) throws -> LabGrade {
+  private func grade(_ target: GradingTarget, of submission: Submission, from seedBase: UInt64) throws -> LabGrade {
     var reference = references[target.lesson] ?? ReferenceResults()
     if submission.files(of: target.lesson).isEmpty { return LabGrade(target, .missing, reference: reference) }
     guard let tester = testers[target] else { preconditionFailure("\(target.title) is not in the plan") }

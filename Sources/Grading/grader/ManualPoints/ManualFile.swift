@@ -49,7 +49,7 @@ struct ManualFile {
         let arrangements = try columns.arrangements(in: row)
         guard !points.isBlank || !arrangements.isBlank || row.count == 1 else { continue }
         guard !student.isEmpty else { throw Unreadable("the student is missing") }
-        let confirmed = student.wholeMatch(of: /(.*\S)\s+#([0-9a-fA-F]{8})/)
+        let confirmed = student.contains("#") ? student.wholeMatch(of: /(.*\S)\s+#([0-9a-fA-F]{8})/) : nil
         rows.append(
           Row(
             line: table.lines[index], student: confirmed.map { String($0.1) } ?? student,

@@ -6,7 +6,8 @@ extension Roster {
     let needed = headings.indices.filter { column in
       let key = headings[column].key
       switch columns.layout {
-      case .canvas: return column == 0 || RosterTerms.canvasIdentity.contains(key)
+      case .canvas:
+        return RosterTerms.canvasIdentity.contains(key) || column == 0 && headings[0].canvasAssignment == nil
       case .moodle:
         // Moodle requires "Last modified (grade)", in the user's language. It holds dates and dashes.
         let hasDates = columns.studentRows.allSatisfy { cell($0, column).contains(/^-$|\d{4}.*\d[:.]\d\d/) }

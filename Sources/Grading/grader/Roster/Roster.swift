@@ -57,8 +57,8 @@ struct Roster {
 
   /// The student's names, even if the settings say to match on other columns.
   func writtenNames(of student: Student) -> [String] {
-    let name = columns.detectedIdentities.filter(\.kind.isName).map { cell(student.rows[0], $0.column) }.joined(
-      separator: " ")
+    let parts = columns.detectedIdentities.filter(\.kind.isName).map { cell(student.rows[0], $0.column) }
+    let name = parts.joined(separator: " ")
     return student.names.isEmpty && !name.key.isEmpty ? [name] : student.names
   }
 
@@ -93,9 +93,7 @@ struct Roster {
       team: columns.groupsAreTeams ? named.first : nil)
   }
 
-  static func namesGroup(_ cell: String) -> Bool {
-    !cell.isPlaceholder && !RosterTerms.noTeam.contains(cell.key)
-  }
+  static func namesGroup(_ cell: String) -> Bool { !cell.isPlaceholder && !RosterTerms.noTeam.contains(cell.key) }
 
   /// A roster's `0` counts as no team, but may be the name of one.
   func mayBeInTeamZero(_ index: Int) -> Bool {

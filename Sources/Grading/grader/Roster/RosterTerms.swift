@@ -50,7 +50,7 @@ enum RosterTerms {
 
   /// The columns that Canvas's importer does not take for assignments. It requires "Section".
   static let canvasIdentity = keys(
-    "LastName, FirstName, ID, SIS User ID, SIS Login ID, Integration ID, Root Account, Section")
+    "Student, LastName, FirstName, ID, SIS User ID, SIS Login ID, Integration ID, Root Account, Section")
 
   /// The labels of a row below the students.
   static let summary = keys("total, totals, grand total, sum, average, class average, mean, median, Summe, Gesamt")

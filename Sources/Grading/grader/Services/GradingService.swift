@@ -38,9 +38,9 @@ enum GradingService: String, CaseIterable {
       """
     case .github, .gitlab:
       """
-      Set LABS and POINTS in this file. Then add it to a private repository that contains the course, with
-      the submissions in submissions/. Commit your settings and any hidden tests too, and start the run from the
-      service's website. Four parallel jobs grade the class, and a fifth merges their results, even if some fail.
+      Set LABS and POINTS in this file. Then add it to a private repository that contains the course, with the
+      submissions in submissions/. Commit your settings and any hidden tests too, and start the run from the service's
+      website. Four parallel jobs grade the class, and a fifth merges their results, even if some fail.
       """
     }
   }

@@ -18,7 +18,7 @@ enum Omission: Error, Hashable {
     case .wrongCase: "skipped in favor of a file whose name has the correct capitalization"
     case .notText: "skipped because it is not UTF-8 text"
     case .notUnicode: "not Unicode, so some characters are shown as \u{FFFD}"
-    case .notSwift: "skipped because only Swift files are graded"
+    case .notSwift: "skipped because only Swift sources are graded"
     case .outsideLabs: "skipped because only files in the lab folders are graded"
     case .unreadable(let reason): "skipped because \(reason)"
     }

@@ -43,7 +43,7 @@ extension SubmissionOrigin {
     guard let version = statedVersion ?? (isCourse ? .second : nil) else { return nil }
 
     self.init(
-      version: version, lessons: record?.lessons ?? [],
-      results: record?.results ?? [], rubric: record?.rubric, swift: record?.swift)
+      version: version, lessons: record?.lessons ?? [], results: record?.results ?? [], rubric: record?.rubric,
+      swift: record?.swift)
   }
 }

@@ -108,7 +108,7 @@ struct SubmissionTests {
     #expect(archivePaths(submission) == [Self.electionPath: "R/\(Self.electionPath)"])
     #expect(
       submission.remarks == [
-        "R/Labs/1-LeaderElection/a.out: skipped because only Swift files are graded",
+        "R/Labs/1-LeaderElection/a.out: skipped because only Swift sources are graded",
         "R/Package.swift, R/Tests, R/Sources and 1 more: skipped because only files in the lab folders are graded",
       ])
   }
