@@ -25,7 +25,9 @@ extension Gradebook {
       {
         lost[lateColumn, default: []].append(old.displayName)
       }
-      if let teamColumn, old.team != nil, roster.students[student].team == nil, arrangements(of: student).team == nil {
+      if let teamColumn, !old.groups.isEmpty, roster.students[student].groups.isEmpty,
+        arrangements(of: student).team == nil
+      {
         lost[teamColumn, default: []].append(old.displayName)
       }
     }

@@ -32,11 +32,10 @@ extension LabGrade {
 }
 
 extension SubmissionGrade {
-  var hasRubric: Bool { labs.contains { $0.rubric != nil } }
-
   /// The mean mark of the labs that count, before lab weights and late penalties.
   var mark: Double? {
-    hasRubric && reviewReason == nil ? (10_000 * exactPoints / Double(max(1, of))).rounded() / 100 : nil
+    labs.contains { $0.rubric != nil } && reviewReason == nil
+      ? (10_000 * exactPoints / Double(max(1, of))).rounded() / 100 : nil
   }
 
   /// The same results under another rubric.

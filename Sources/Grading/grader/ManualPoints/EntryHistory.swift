@@ -1,5 +1,4 @@
 import Console
-import Course
 import Digest
 
 /// Ties points for answers, adjustments and lateness to the attempt that counted when they were entered. While another
@@ -36,21 +35,25 @@ struct EntryHistory {
       let names = grades.map { "\($0.submission) \($0.digest)" }.sorted().joined(separator: "\n")
       return String(SHA256.hexadecimal(of: Array(names.utf8)).prefix(8))
     }
+    let downloaded = attempts?.map(\.author.changed).max()
     let own = entries(of: owner, for: attempt)
-    // Lateness can only describe a submission, so it waits for the first one.
-    let kept = own.map { remembered($0, of: owner) }
-      .filter { attempts?.isEmpty != true || !$0.isLateness || $0.attempt != attempt }
-    records[owner] = StudentRecord(entries: kept, marks: old[owner]?.marks ?? [])
+    var record = old[owner] ?? StudentRecord()
+    for stated in own where belongsToAttempt(stated, of: owner, downloaded) && !record.entries.contains(stated.entry) {
+      // Lateness can only describe a submission, so it waits for the first one.
+      if attempt != nil, attempts != [] || !stated.entry.isLateness { record.entries.append(stated.entry) }
+    }
+    record.downloaded = record.entries.isEmpty ? nil : downloaded ?? record.downloaded
+    records[owner] = record
 
+    var outdated = own.filter { !$0.entry.isLateness && !belongsToAttempt($0, of: owner, downloaded) }
     // The manual file's lateness comes first, and overrides the roster's.
-    let lateness = sender.flatMap { entries(of: $0, for: attempt).first(where: \.entry.isLateness) }
-    let outdated =
-      own.filter { !$0.entry.isLateness && remembered($0, of: owner) != $0.entry }
-      + [lateness].compactMap(\.self).filter { remembered($0, of: sender ?? owner) != $0.entry }
+    if let sender, let lateness = entries(of: sender, for: attempt).first(where: \.entry.isLateness) {
+      if !belongsToAttempt(lateness, of: sender, downloaded) { outdated.append(lateness) }
+    }
     return Dictionary(grouping: outdated) { $0.row?.line ?? .max }.sorted { $0.key < $1.key }.map { line, entries in
       guard let row = entries[0].row else {
-        return "the roster's lateness is for another attempt; download the roster and the submissions again, or enter"
-          + " \"days late\" in \(ManualFile.name)"
+        return "the roster's lateness is for another attempt; download the roster and the submissions again or, if"
+          + " both are current, enter \"days late\" in \(ManualFile.name)"
       }
       return "line \(line) of \(ManualFile.name) has the \(listed(entries.map(\.entry.kind.rawValue))) for another"
         + " attempt; check the row, and confirm it by changing its student to \"\(row.student) #\(attempt ?? "")\""
@@ -68,26 +71,21 @@ struct EntryHistory {
       }
     }
     if case .student(let index) = owner, let roster, let seconds = roster.lateness(of: roster.students[index]).seconds {
-      var cells = roster.file.table.rows[roster.students[index].rows[0]]
-      if !roster.result.isNew { cells.remove(at: roster.result.index) }
-      let checksum = CRC32.of(Array(cells.map(\.trimmed).joined().utf8))
-      all.append((.init(kind: .rosterLateness, value: seconds, rosterRow: checksum, attempt: attempt), nil))
+      let stamp = roster.submissionStamp(of: roster.students[index])
+      all.append((.init(kind: .rosterLateness, value: seconds, submission: stamp, attempt: attempt), nil))
     }
     return all
   }
 
-  /// A new or changed value belongs to the current attempt, unless its row names another.
-  private func remembered(_ stated: Stated, of owner: Owner) -> StudentRecord.Entry {
-    var entry = stated.entry
-    if let confirmed = stated.row?.attempt {
-      entry.attempt = confirmed
-    } else if let old = old[owner]?.entries.first(where: { $0.kind == entry.kind && $0.attempt != nil }) {
-      // A submission cannot become later, so such a worksheet describes one that has not been downloaded yet.
-      let isAhead = stated.row == nil && old.attempt == entry.attempt && entry.value > old.value
-      if isAhead && roster?.columns.layout == .moodle || (old.value, old.rosterRow) == (entry.value, entry.rosterRow) {
-        return old
-      }
-    }
-    return entry
+  /// A value belongs to the attempt for which it was first seen, unless its row names one.
+  private func belongsToAttempt(_ stated: Stated, of owner: Owner, _ downloaded: Int?) -> Bool {
+    let entry = stated.entry
+    if let confirmed = stated.row?.attempt { return confirmed == entry.attempt }
+    let seen = old[owner]?.entries.filter { $0.kind == entry.kind } ?? []
+    if seen.contains(entry) { return true }
+    if seen.contains(where: { $0.value == entry.value && $0.submission == entry.submission }) { return false }
+    // A submission cannot become later, so such a worksheet describes one that has not been downloaded yet.
+    let isLater = stated.row == nil && seen.contains { $0.attempt == entry.attempt && $0.value < entry.value }
+    return !isLater || roster?.columns.layout != .moodle || downloaded != old[owner]?.downloaded
   }
 }

@@ -12,7 +12,6 @@ struct ManualPoints: Encodable, Equatable {
 
   /// Whether the written answers count, but have no points yet.
   var isPending: Bool { maxAnswers != nil && answers == nil }
-  var affectsMark: Bool { maxAnswers != nil || adjustment != nil }
   var isBlank: Bool { answers == nil && adjustment == nil && comment.isEmpty }
 
   /// Applies the adjustment. A bonus can exceed the maximum, but no mark is negative.

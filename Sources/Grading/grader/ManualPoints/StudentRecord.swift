@@ -7,9 +7,9 @@ struct StudentRecord: Codable, Equatable, Sendable {
     let kind: Kind
     /// Points, or seconds.
     let value: Double
-    /// The checksum of the roster's row that states the value. A resubmission changes the row in the next export.
-    var rosterRow: UInt32?
-    /// The attempt that it belongs to; nil until one is graded.
+    /// The ID or the time of the submission whose lateness the roster states.
+    var submission: String?
+    /// Nil while an attempt awaits grading, in which case the entry is not stored.
     var attempt: String?
 
     var isLateness: Bool { kind == .lateness || kind == .rosterLateness }
@@ -17,7 +17,10 @@ struct StudentRecord: Codable, Equatable, Sendable {
 
   /// A name or ID, as in `manual.csv`.
   var student = ""
+  /// Every value that was entered, so that restoring an old file or row does not confirm it.
   var entries: [Entry] = []
+  /// The date of the download that the attempt was last found in.
+  var downloaded: Int?
   /// The marks that the import file has had or replaced, ending with the current one. Any other was given elsewhere.
   var marks: [Double] = []
 }

@@ -8,12 +8,10 @@ import Console
 struct GradeTable {
   private let gradebook: Gradebook
   private let columns: [LabColumn]
-  private let hasRubric: Bool
 
   init(gradebook: Gradebook) {
     self.gradebook = gradebook
     columns = LabColumn.columns(of: gradebook.grades)
-    hasRubric = gradebook.grades.contains(where: \.hasRubric)
   }
 
   var csv: String {
@@ -32,8 +30,7 @@ struct GradeTable {
   private var heading: [String] {
     var cells = ["student"]
     for column in columns { cells += ["\(column.name): points", "\(column.name): of"] }
-    cells += ["points", "of", "result", "state", "submission", "remarks"]
-    if hasRubric { cells += ["unforgeable points", "unforgeable of"] }
+    cells += ["points", "of", "result", "state", "submission", "remarks", "unforgeable points", "unforgeable of"]
     if gradebook.manual != nil { cells += ["answers: points", "answers: of", "adjustment", "comment"] }
     return cells
   }
@@ -48,18 +45,14 @@ struct GradeTable {
       }
     }
     guard let grade = row.grade else {
-      cells += ["", "", "", row.noResultReason, "", row.remarks.joined(separator: "; ")]
-      return hasRubric ? cells + ["", ""] : cells
+      return cells + ["", "", "", row.noResultReason, "", row.remarks.joined(separator: "; "), "", ""]
     }
     let judged = grade.labs.filter(\.counts).map(\.totals)
     let points = grade.isWithheld ? "" : "\(grade.points)"
     let remarks: [String] = row.remarks + grade.reviewWarnings + grade.explainedGaps + grade.allRemarks
     cells += [points, "\(grade.of)", row.result?.twoDecimals ?? ""]
     cells += [grade.outcome, grade.submission, remarks.joined(separator: "; ")]
-    if hasRubric {
-      cells += [judged.map(\.unforgeablePoints), judged.map(\.unforgeableOf)].map { "\($0.reduce(0, +))" }
-    }
-    return cells
+    return cells + [judged.map(\.unforgeablePoints), judged.map(\.unforgeableOf)].map { "\($0.reduce(0, +))" }
   }
 }
 

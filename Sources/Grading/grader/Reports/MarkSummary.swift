@@ -9,12 +9,8 @@ struct MarkSummary {
 
   var markText: String {
     guard grade.reviewReason == nil, !rows.areHeld else { return "no mark yet" }
-    let results = Set(rows.compactMap(\.result))
-    if Set(rows.map(\.result)).count > 1, rows.contains(where: { $0.manual.affectsMark || $0.result == nil }) {
-      return "Individual marks"
-    }
-    let sharedResult = results.count == 1 ? results.first : nil
-    return "Mark: \((sharedResult ?? onTimeResult).compact) of 100"
+    guard Set(rows.map(\.result)).count <= 1 else { return "Individual marks" }
+    return "Mark: \((rows.first?.result ?? onTimeResult).compact) of 100"
   }
 
   var markup: Markup {
@@ -62,8 +58,7 @@ struct MarkSummary {
     if let adjustment = manual.adjustmentText {
       steps.append("Adjustment\(who): \(adjustment), from \(late.compact) to \(result.compact) of 100.")
     }
-    let hasOwnMark = rows.count > 1 && rows.contains(where: \.manual.affectsMark)
-    return steps + (hasOwnMark ? ["Mark\(who): \(result.compact) of 100."] : [])
+    return steps + (rows.count > 1 ? ["Mark\(who): \(result.compact) of 100."] : [])
   }
 
   private func reasons(for lab: LabGrade) -> Markup {

@@ -53,7 +53,6 @@ extension StringProtocol {
       return key + (joinsNumbers ? "." : "") + word
     }
   }
-
 }
 
 extension Double {

@@ -8,10 +8,8 @@ extension Roster {
       switch columns.layout {
       case .canvas:
         return RosterTerms.canvasIdentity.contains(key) || column == 0 && headings[0].canvasAssignment == nil
-      case .moodle:
-        // Moodle requires "Last modified (grade)", in the user's language. It holds dates and dashes.
-        let hasDates = columns.studentRows.allSatisfy { cell($0, column).contains(/^-$|\d{4}.*\d[:.]\d\d/) }
-        return identities.contains(column) || hasDates || headings[column].contains(where: "(（".contains)
+      // Moodle requires "Last modified (grade)".
+      case .moodle: return identities.contains(column) || columns.dates.contains(column)
       case .brightspace: return ["orgdefinedid", "username", "endoflineindicator"].contains(key)
       case .gradescope, .list: return identities.contains(column) || column == columns.assignment
       }

@@ -88,9 +88,10 @@ struct Roster {
     let group = columns.group.map { cell(row, $0) } ?? ""
     let groups = columns.groupsAreTeams ? [group] : group.split(separator: ",").map(\.trimmed)
     let named = groups.filter(Self.namesGroup)
+    let partners = columns.layout == .gradescope ? values(in: [row], .submission).first.map { "submission \($0)" } : nil
     return Student(
       rows: [row], names: names, displayName: (names + identifiers)[0], groups: named,
-      team: columns.groupsAreTeams ? named.first : nil)
+      team: (columns.groupsAreTeams ? named.first : nil) ?? partners)
   }
 
   static func namesGroup(_ cell: String) -> Bool { !cell.isPlaceholder && !RosterTerms.noTeam.contains(cell.key) }
@@ -156,6 +157,12 @@ struct Roster {
       return first
     }
     return .blank
+  }
+
+  /// What tells a student's submissions apart: Gradescope's ID, or Moodle's first date after the grade.
+  func submissionStamp(of student: Student) -> String? {
+    columns.dates.first { $0 > result.index }.map { cell(student.rows[0], $0).key }
+      ?? values(of: student, .submission).first
   }
 
   /// Why a student without a graded submission must not get a zero; nil if the work is simply missing.

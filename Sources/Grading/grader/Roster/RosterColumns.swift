@@ -31,6 +31,8 @@ struct RosterColumns {
   private(set) var lateness: [Int] = []
   /// Moodle's submission status.
   let status: Int?
+  /// The dates in a Moodle worksheet, such as "Last modified (submission)" in any language.
+  private(set) var dates: [Int] = []
   /// The row that states the maximum of each assignment.
   private(set) var pointsRow: Int?
   private(set) var studentRows: [Int] = []
@@ -60,6 +62,10 @@ struct RosterColumns {
     status = layout == .moodle ? keys.firstIndex(where: RosterTerms.status.contains) : nil
     if !settings.identityHeadings.isEmpty { try useIdentities(of: settings, in: file) }
     findRows(in: file)
+    dates = (layout == .moodle ? Array(keys.indices) : []).filter { column in
+      file.headings[column].contains(where: "(（".contains)
+        || studentRows.allSatisfy { rows[$0][column].trimmed.contains(/^-$|\d{4}.*\d[:.]\d\d/) }
+    }
     try selectAssignment(settings.assignment, in: file)
     try findGroup(in: file, settings)
     // Without a late rule, lateness only appears in remarks, and is not worth a refusal.

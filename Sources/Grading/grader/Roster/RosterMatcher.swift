@@ -172,7 +172,7 @@ struct RosterMatcher {
   // MARK: Submissions with only a name
 
   static let notListed = "not on the roster"
-  static let notInGradescope = "no row has this Submission ID; export the scores again"
+  static let notInGradescope = "no row has this Submission ID; grade the latest download, or export the scores again"
 
   func match(name: String, isUsername: Bool = false) -> Match {
     let gradescopeID = name.hasPrefix("submission_") ? name.wholeMatch(of: /submission_(\d+)/)?.1 : nil

@@ -15,8 +15,9 @@ struct EntryHistoryTests {
   private static let first = ["ann_4101_901_a": 60]
   private static let second = SampleGrades.grade("ann_4101_902_a", points: 100)
 
-  private static func worksheet(_ status: String, modified: String) -> String {
-    "Identifier,Full name,Status,Grade,Last modified (submission)\nParticipant 5,Ann,\(status),,\(modified)"
+  private static func worksheet(_ status: String, modified: String, graded: String = "-") -> String {
+    "Identifier,Full name,Status,Grade,Last modified (submission),Last modified (grade)\n"
+      + "Participant 5,Ann,\(status),,\(modified),\(graded)"
   }
 
   /// Runs `body` after a first command, with `manual` entered since.
@@ -164,6 +165,51 @@ struct EntryHistoryTests {
       #expect(try folder.receive(second, at: 2).contains("is older than submission_502"))
       #expect(try !folder.receive(second, at: 2, roster: export(502), options: ["--missing", "zero"]).contains("501"))
       #expect(try folder.column("Total Score", in: "grades/roster.csv") == ["90.00", "0.00"])
+    }
+  }
+
+  @Test("a worksheet stays outdated if only its grading has changed, or if it is passed again later")
+  func recognizesOldWorksheet() throws {
+    let name = "Ann_5_assignsubmission_file"
+    let old = Self.worksheet("Submitted for grading", modified: "Monday")
+    try withFolder([name: 60], roster: old) { folder throws in
+      let graded = Self.worksheet("Submitted for grading - Graded", modified: "Monday", graded: "Tuesday")
+      #expect(try folder.receive([SampleGrades.grade(name, points: 100)], at: 1, roster: graded).contains("Wrote 0"))
+      #expect(
+        try folder.merge(roster: Self.worksheet("Submitted - 1 day late", modified: "Friday")).contains("Wrote 1"))
+      #expect(try folder.merge(roster: old).contains("Wrote 0"))
+    }
+  }
+
+  @Test("a new download releases the hold if the same files were uploaded again, but later")
+  func acceptsSameFiles() throws {
+    let name = "Ann_5_assignsubmission_file"
+    try withFolder([name: 60], roster: Self.worksheet("Submitted for grading", modified: "Monday")) { folder throws in
+      #expect(
+        try folder.merge(roster: Self.worksheet("Submitted - 1 day late", modified: "Friday")).contains("Wrote 0"))
+      try folder.receive([SampleGrades.grade(name, points: 60)], at: 1)
+      #expect(try folder.merge().contains("Wrote 1") && folder.column("result") == ["54.00"])
+    }
+  }
+
+  @Test("removing a row and restoring it does not confirm it")
+  func remembersRemovedRow() throws {
+    try withFolder(manual: "student,adjustment\n4101,5") { folder throws in
+      try folder.receive([Self.second], at: 1)
+      for (row, result) in [("", "100.00"), ("4101,5", "")] {
+        try folder.files.write("student,adjustment\n\(row)", to: "grades/manual.csv")
+        try folder.merge()
+        #expect(try folder.column("result")[0] == result)
+      }
+    }
+  }
+
+  @Test("a correction counts for both partners of a Gradescope submission")
+  func sharesCorrection() throws {
+    try SampleFolder.with(points: ["submission_501": 60]) { folder throws in
+      let export = "Name,SID,Total Score,Max Points,Submission ID\nAnn,1,,100,501\nBen,2,,100,501\nCy,3,,100,"
+      try folder.receive([SampleGrades.grade("1", points: 90)], at: 1, roster: export)
+      #expect(try folder.column("result") == ["90.00", "90.00", ""])
     }
   }
 

@@ -54,8 +54,8 @@ struct GradebookTests {
     let table = try MergeResult(points: ["ben": 40, "guest": 10], roster: "name\nann\nben\n").table
     #expect(
       table.lines.dropFirst() == [
-        "ann,,,,,,nothing was submitted,,", "ben,40,100,40,100,40.00,graded,ben,",
-        "guest,10,100,10,100,10.00,graded,guest,not on the roster",
+        "ann,,,,,,nothing was submitted,,,,", "ben,40,100,40,100,40.00,graded,ben,,40,100",
+        "guest,10,100,10,100,10.00,graded,guest,not on the roster,10,100",
       ])
   }
 }

@@ -13,15 +13,15 @@ struct GradeTableTests {
     // "of" is the maximum. "Own stack" means that a lab is built on the student's own earlier labs.
     let heading =
       "student,lab 1: points,lab 1: of,lab 2: points,lab 2: of,\"lab 2, own stack: points\","
-      + "\"lab 2, own stack: of\",points,of,result,state,submission,remarks"
+      + "\"lab 2, own stack: of\",points,of,result,state,submission,remarks,unforgeable points,unforgeable of"
     #expect(
       table.components(separatedBy: "\r\n") == [
         heading,
         "alice,3,5,0,4,,,3,9,33.33,lab 2: does not compile,alice,lab 2: does not compile: A.swift:1:1: error: what?; "
-          + "Labs/1-LeaderElection/notes.txt was left out: it is not Swift; lab 1: the run took 4000 MiB of memory",
-        "bob,5,5,4,4,4,4,9,9,100.00,graded,bob,",
+          + "Labs/1-LeaderElection/notes.txt was left out: it is not Swift; lab 1: the run took 4000 MiB of memory,3,9",
+        "bob,5,5,4,4,4,4,9,9,100.00,graded,bob,,9,9",
         "carol,0,5,0,4,,,0,9,,lab 1: not graded to its end: it took more than 300 s; lab 2: no files of this lab,"
-          + "carol,",
+          + "carol,,0,9",
         "",
       ])
   }
@@ -37,7 +37,9 @@ struct GradeTableTests {
     ]
     for (name, field) in cases {
       let table = GradeTable(gradebook: Gradebook([SubmissionGrade(submission: name, digest: "", labs: [])])).csv
-      let expected = "student,points,of,result,state,submission,remarks\r\n\(field),0,0,0.00,graded,\(field),\r\n"
+      let expected =
+        "student,points,of,result,state,submission,remarks,unforgeable points,unforgeable of\r\n"
+        + "\(field),0,0,0.00,graded,\(field),,0,0\r\n"
       #expect(Array(table.unicodeScalars) == Array(expected.unicodeScalars))
     }
   }
