@@ -26,11 +26,14 @@ struct ImportFile {
 
   private let roster: Roster
   private var writtenRows: Set<Int> = []
+  private let lateRows: Set<Int>
 
   /// Adds the marks that it writes to the gradebook's records.
   init(_ roster: Roster, of gradebook: inout Gradebook, missing policy: MissingWork) {
     self.roster = roster
     table = roster.file.table
+    lateRows = Set(
+      gradebook.rows.filter { $0.daysLate > 0 }.compactMap(\.studentIndex).map { roster.students[$0].rows[0] })
     let result = roster.result
     if result.isNew { table.rows = table.rows.map { $0 + [$0 == roster.file.headings ? result.heading : ""] } }
     if let row = roster.columns.pointsRow, (table.rows[row][result.index].number ?? 0) <= 0 {
@@ -76,7 +79,7 @@ struct ImportFile {
           "\(name): earned \(mark), but Moodle ignores a grade above the maximum; lower the adjustment")
       }
       if let existing, existing.number != points {
-        guard !wasGivenElsewhere(existing, insteadOf: points, known) else {
+        guard !wasGivenElsewhere(existing, insteadOf: points, known, isLate: lateRows.contains(student.rows[0])) else {
           return kept.append("\(name): \(existing.quoted), although the submission earned \(mark)")
         }
         replaced.append("\(name): \(existing.quoted) is now \(mark)")
@@ -97,12 +100,12 @@ struct ImportFile {
     }
   }
 
-  /// A new mark replaces a lower cell, which the learning system's late policy may have made of the previous mark.
-  /// Gradescope's cells are its own autograder's.
-  private func wasGivenElsewhere(_ cell: String, insteadOf mark: Double, _ known: [Double]) -> Bool {
+  /// Exports may round a mark, and a late policy may have lowered it. Gradescope's cells come from its autograder.
+  private func wasGivenElsewhere(_ cell: String, insteadOf mark: Double, _ known: [Double], isLate: Bool) -> Bool {
     guard let highest = known.max(), roster.columns.layout != .gradescope else { return false }
     guard let points = cell.number else { return true }
-    return !known.contains(points) && (mark == known.last || points > highest.rounded(.up))
+    if known.contains(where: { [$0, $0.rounded(), ($0 * 10).rounded() / 10].contains(points) }) { return false }
+    return !isLate || mark == known.last || points > highest
   }
 
   private mutating func write(_ mark: String, for student: Roster.Student) {

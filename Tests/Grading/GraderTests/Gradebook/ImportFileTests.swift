@@ -165,14 +165,18 @@ struct ImportFileTests {
 
   @Test(
     "a mark that was changed in the learning system is kept, unless a late policy may explain it and the mark is new",
-    arguments: [("72", 80, nil), ("95", 80, nil), ("95", 90, nil), ("80", 90, "90.00"), ("72", 90, "90.00")])
-  func keepsChangedMark(cell: String, points: Int, written: String?) throws {
-    try SampleFolder.with(points: ["ann": 80]) { folder in
-      try folder.merge(roster: "Student,ID,Raft (2)\nann,1,12")
+    arguments: [
+      ("_LATE", "72", 80, nil), ("_LATE", "95", 90, nil), ("_LATE", "72", 90, "90.00"), ("", "72", 90, nil),
+      ("", "80", 90, "90.00"),
+    ])
+  func keepsChangedMark(label: String, cell: String, points: Int, written: String?) throws {
+    let upload = "ann\(label)_101_901_a"
+    try SampleFolder.with(points: [upload: 80]) { folder in
+      try folder.merge(roster: "Student,ID,Raft (2)\nann,101,12")
       #expect(try folder.column("Raft (2)", in: "grades/roster.csv") == ["80.00"])
-      try folder.add(["ann": points])
+      try folder.add([upload: points])
       for _ in 1...2 {
-        let report = try folder.merge(roster: "Student,ID,Raft (2)\nann,1,\(cell)")
+        let report = try folder.merge(roster: "Student,ID,Raft (2)\nann,101,\(cell)")
         #expect(try folder.column("Raft (2)", in: "grades/roster.csv").first == written)
         #expect(report.contains("and kept") == (written == nil))
       }
