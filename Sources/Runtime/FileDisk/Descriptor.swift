@@ -1,12 +1,5 @@
+import Foundation
 import Vocabulary
-
-#if canImport(Darwin)
-  import Darwin
-#elseif canImport(Musl)
-  import Musl
-#else
-  import Glibc
-#endif
 
 /// An open file or folder. It is closed when it is deallocated.
 final class Descriptor: Sendable {

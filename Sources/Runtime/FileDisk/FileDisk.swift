@@ -4,15 +4,8 @@
 // that two servers cannot use the same folder. File access goes through `SystemCalls`, which tests replace to inject
 // failures. Start with the durability rules in the documentation of `FileDisk` below.
 
+import Foundation
 import Vocabulary
-
-#if canImport(Darwin)
-  import Darwin
-#elseif canImport(Musl)
-  import Musl
-#else
-  import Glibc
-#endif
 
 /// A `Disk` that stores a server's files in a folder of the file system.
 ///
@@ -47,6 +40,8 @@ public struct FileDisk: Disk, Sendable {
   private let lock: FolderLock
   /// The files open for writing, and whether each has changed since the last sync.
   private var openFiles: [(name: String, file: Descriptor, isDirty: Bool)] = []
+  /// The files that should exist, and those among them that had to be created again.
+  private var names: (expected: Set<String>, recreated: Set<String>) = ([], [])
   /// Whether the folder itself was changed since the last sync.
   private var isFolderDirty = false
   /// The first failure, which every later call throws again.
@@ -69,6 +64,7 @@ public struct FileDisk: Disk, Sendable {
       let file = try directory.open(name, O_RDONLY)
       try file.sync()
       file.dropCache()
+      names.expected.insert(name)
     }
     try directory.sync()
   }
@@ -93,6 +89,17 @@ public struct FileDisk: Disk, Sendable {
   package func hold(_ name: String) throws(DiskFailure) -> HeldFile {
     HeldFile(file: try directory.open(name, O_WRONLY))
   }
+
+  /// Whether another program has deleted or replaced a file. Writes to it succeed, but a restart cannot read them.
+  ///
+  /// A replacement is found only with `inDepth`, which reads the file's metadata. On Linux, that slows its next sync.
+  package func hasLost(_ name: String, inDepth: Bool = true) -> Bool {
+    let file = inDepth ? position(of: name).map { openFiles[$0].file } : nil
+    return names.recreated.contains(name) || (names.expected.contains(name) && !directory.has(name, as: file))
+  }
+
+  /// Makes existing files private to their owner, as new ones are. A folder that holds no others becomes private too.
+  package func makePrivate(_ isOwn: (String) -> Bool) throws(DiskFailure) { try directory.makePrivate(where: isOwn) }
 
   /// A disk for the same folder, for use on another thread. It does not share this value's open files.
   package var forAnotherThread: FileDisk {
@@ -138,15 +145,17 @@ public struct FileDisk: Disk, Sendable {
     _ = try directory.hasFile(other)
     try directory.rename(name, to: other)
     // The file will be synced under its new name. The file that it replaced is gone and needs no sync.
-    closeFile(other)
+    forget(other)
     if let position = position(of: name) { openFiles[position].name = other }
+    names.expected.remove(name)
+    names.expected.insert(other)
     isFolderDirty = true
   }
 
   private mutating func remove(_ name: String) throws(DiskFailure) {
     guard try directory.hasFile(name) else { return }
     try directory.remove(name)
-    closeFile(name)
+    forget(name)
     isFolderDirty = true
   }
 
@@ -169,6 +178,7 @@ public struct FileDisk: Disk, Sendable {
     let file = try directory.open(name, exists ? O_WRONLY : O_WRONLY | O_CREAT)
     openFiles.append((name, file, isDirty: true))
     if !exists { isFolderDirty = true }
+    if !exists, !names.expected.insert(name).inserted { names.recreated.insert(name) }
     return file
   }
 
@@ -180,8 +190,10 @@ public struct FileDisk: Disk, Sendable {
 
   private func position(of name: String) -> Int? { openFiles.firstIndex { $0.name == name } }
 
-  private mutating func closeFile(_ name: String) {
+  private mutating func forget(_ name: String) {
     if let position = position(of: name) { openFiles.remove(at: position) }
+    names.expected.remove(name)
+    names.recreated.remove(name)
   }
 
   /// Runs `action` and records its failure, unless an earlier operation has failed.

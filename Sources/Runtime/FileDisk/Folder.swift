@@ -1,13 +1,6 @@
+import Foundation
 import Synchronization
 import Vocabulary
-
-#if canImport(Darwin)
-  import Darwin
-#elseif canImport(Musl)
-  import Musl
-#else
-  import Glibc
-#endif
 
 /// An open folder. Files are accessed relative to its descriptor, so they always come from the folder that was locked,
 /// even if its path changes.
@@ -89,6 +82,18 @@ final class Folder: Sendable {
       result = Result { () throws(DiskFailure) in try descriptor.sync() }
       try result.get()
     }
+  }
+
+  /// Makes the selected files private to their owner, and the folder too unless it is shared with other files.
+  func makePrivate(where isOwn: (String) -> Bool) throws(DiskFailure) {
+    let names = try allNames().filter { ![".", "..", "lost+found"].contains($0) }
+    let own = names.filter { $0 == DiskWrite.lockFile || isOwn($0) }
+    for name in own + (own == names ? ["."] : []) { calls.makePrivate?(name, descriptor.number) }
+  }
+
+  /// Whether a name exists and, if an open file is given, refers to that file.
+  func has(_ name: String, as file: Descriptor?) -> Bool {
+    calls.exists?(name, descriptor.number, file?.number) ?? true
   }
 
   var space: DiskSpace? { calls.space?(descriptor.number) }

@@ -1,12 +1,5 @@
+import Foundation
 import Vocabulary
-
-#if canImport(Darwin)
-  import Darwin
-#elseif canImport(Musl)
-  import Musl
-#else
-  import Glibc
-#endif
 
 /// An exclusive lock on a data folder. It is released when it is deallocated or the process exits.
 final class FolderLock: Sendable {

@@ -1,16 +1,10 @@
-#if canImport(Darwin)
-  import Darwin
-#elseif canImport(Musl)
-  import Musl
-#else
-  import Glibc
-#endif
+import Foundation
 
 extension SystemCalls {
   /// The real system calls.
   package static let posix = SystemCalls(
-    makeFolder: { path throws(SystemError) in try check(mkdir(path, 0o755)) },
-    open: { name, folder, flags throws(SystemError) in try check(openat(folder, name, flags | O_CLOEXEC, 0o644)) },
+    makeFolder: { path throws(SystemError) in try check(mkdir(path, 0o700)) },
+    open: { name, folder, flags throws(SystemError) in try check(openat(folder, name, flags | O_CLOEXEC, 0o600)) },
     release: { number in _ = close(number) },
     fileKind: kind(of:in:),
     list: listing(of:),
@@ -44,6 +38,15 @@ extension SystemCalls {
       guard fstatvfs(number, &status) == 0, status.f_blocks > 0 else { return nil }
       let bytes = [status.f_blocks, status.f_bavail].map { Int(min(Double($0) * Double(status.f_frsize), 0x1p60)) }
       return DiskSpace(capacity: bytes[0], free: bytes[1])
+    },
+    makePrivate: { name, folder in
+      var status = stat()
+      if fstatat(folder, name, &status, 0) == 0 { _ = fchmodat(folder, name, status.st_mode & 0o7700, 0) }
+    },
+    exists: { name, folder, number in
+      guard let number else { return faccessat(folder, name, F_OK, 0) == 0 || errno != ENOENT }
+      var (open, named) = (stat(), stat())
+      return fstat(number, &open) == 0 && fstatat(folder, name, &named, 0) == 0 && open.st_ino == named.st_ino
     },
     rename: { name, other, folder throws(SystemError) in try check(renameat(folder, name, folder, other)) },
     remove: { name, folder throws(SystemError) in try check(unlinkat(folder, name, 0)) },

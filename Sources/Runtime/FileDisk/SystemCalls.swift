@@ -31,6 +31,10 @@ package struct SystemCalls: Sendable {
   package var isLastReference: (@Sendable (Int32) -> Bool)?
   /// The size and the free space of an open file's file system, or nil if they are unknown (`fstatvfs`).
   package var space: (@Sendable (Int32) -> DiskSpace?)?
+  /// Leaves permissions to a file's owner only, if this process may change them (`fchmodat`).
+  package var makePrivate: (@Sendable (_ name: String, _ folder: Int32) -> Void)?
+  /// Whether a name exists in an open folder (`faccessat`), or still refers to an open file (`fstat`, `fstatat`).
+  package var exists: (@Sendable (_ name: String, _ folder: Int32, _ file: Int32?) -> Bool)?
   /// Renames a file within a folder (`renameat`).
   package var rename: @Sendable (_ name: String, _ other: String, _ folder: Int32) throws(SystemError) -> Void
   /// Removes a file's name from a folder (`unlinkat`).

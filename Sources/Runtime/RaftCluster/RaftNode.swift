@@ -93,14 +93,3 @@ public struct RaftNode<Machine: ReplicatedStateMachine>: Sendable {
     try await client.transferLeadership(to: target, timeout: timeout)
   }
 }
-
-extension NodeConfiguration {
-  /// Creates the configuration for server `id` of a cluster without a Redis port.
-  ///
-  /// - Throws: `ClusterFailure` if `addresses` does not contain `id`.
-  public init(
-    _ id: ServerID, of cluster: String, at addresses: [ServerID: Address], folder: String
-  ) throws(ClusterFailure) {
-    try self.init(id, of: cluster, at: addresses, redis: nil, folder: folder)
-  }
-}

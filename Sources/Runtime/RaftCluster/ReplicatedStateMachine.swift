@@ -27,7 +27,7 @@ public protocol ReplicatedStateMachine: Sendable {
   ///
   /// - Parameter position: 1 for the cluster's first command, and one more for each later command. It is the same on
   ///   every server, and survives restarts and changes of leader, so it can serve as a fencing token. Restoring a
-  ///   backup takes it back, unless `raft restore --min-position` moves it ahead.
+  ///   backup moves it ahead, beyond the positions of the lost commands.
   mutating func apply(_ command: Command, at position: Int) -> Output
 
   /// Answers a query from the current state.

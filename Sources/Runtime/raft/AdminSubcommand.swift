@@ -13,7 +13,7 @@ struct AdminSubcommand {
   private let operands: [String]
   private let addresses: [Address]
   private let isForced: Bool
-  private let group: Int
+  private let group: Int?
   private let password: Password?
 
   init(_ commandLine: [String]) throws {
@@ -23,7 +23,7 @@ struct AdminSubcommand {
     self.operands = arguments.operands
     password = try arguments.password()
     isForced = arguments.has("--force")
-    group = try arguments.number("--group", atLeast: 0) ?? 0
+    group = try arguments.number("--group", atLeast: 0)
     do throws(ClusterFailure) {
       addresses = try Address.parseList(arguments.text("--at") ?? Self.localServers)
     } catch {
@@ -36,10 +36,12 @@ struct AdminSubcommand {
     // Most retries end within an election. Explain a longer wait, once for each reason.
     let quietUntil = MonotonicInstant.now + .seconds(2)
     var reasons: Set<String> = []
-    let result = try Administrator.execute(operands, in: group, atOneOf: addresses, password: password, timeout: nil) {
+    let result = try Administrator.execute(operands, in: group, atOneOf: addresses, password: password) {
       if quietUntil < .now, reasons.insert($0).inserted { terminal.printStatus("Retrying: \($0)") }
     }
     try Self.report(result, on: terminal)
+    guard case let groups = StatusFields(result.text)["differing_groups"], !groups.isEmpty else { return }
+    terminal.printStatus("warning: \(groups)")
   }
 
   /// Prints the result of an admin command. Each kind of result has its own exit code.

@@ -35,8 +35,10 @@ enum BackupCommands {
       throw CommandError.usage("expected \(CommandName.raft.command) \(usage)")
     }
     let number: Int? = try arguments.number("--id", atLeast: 1, atMost: 64)
-    let minPosition: Int? = try arguments.number("--min-position", atLeast: 1, atMost: 1 << 62)
+    var minPosition: Int? = try arguments.number("--min-position", atLeast: 1, atMost: 1 << 62)
     var backup = try read(arguments, usage: usage)
+    // Positions may be fencing tokens. The time in microseconds exceeds the lost ones, even after an earlier restore.
+    if backup.services == [.typed], minPosition == nil { minPosition = Int(Date.now.timeIntervalSince1970 * 1e6) }
     if let minPosition {
       guard backup.services.contains(.typed) else {
         throw CommandError.usage(
@@ -61,8 +63,8 @@ enum BackupCommands {
     guard backup.services.contains(.typed), minPosition == nil else { return }
     terminal.printStatus(
       """
-      warning: a RaftNode service will use the positions of lost commands again. If they serve as fencing tokens,
-      restore with --min-position N instead, where N exceeds every position that was used.
+      warning: if this is a RaftNode service, it will use the positions of lost commands again. If they are fencing
+      tokens, restore with --min-position N instead, where N exceeds every position that was used.
       """)
   }
 

@@ -107,18 +107,14 @@ struct LocalCluster {
   /// Adds the joining servers as voters. After a minute, this continues in the background.
   private func add(_ joining: [Int], to servers: [LocalServer], _ folders: LocalFolders, _ terminal: Terminal) throws {
     terminal.printStatus("Adding \(joining.map { "S\($0)" }.joined(separator: ", ")) to the existing cluster.")
-    Thread.detachNewThread { [groups, addresses = servers.map(\.redisAddress), password = password?.secret] in
+    Thread.detachNewThread { [addresses = servers.map(\.redisAddress), password = password?.secret] in
       for number in joining {
-        for group in 0..<groups {
-          while true {
-            // An earlier attempt, even in an earlier run, may have succeeded without a reply.
-            let outcome = try? Administrator.execute(
-              ["ADD", "\(number)"], in: group, atOneOf: addresses, password: password, timeout: nil,
-              mayHaveEffect: true)
-            if outcome?.kind == .done { break }
-            Thread.sleep(forTimeInterval: 0.2)
-          }
-        }
+        // An earlier attempt, even in an earlier run, may have succeeded without a reply.
+        let wasAdded = AdminResult.failed("\(ChangeAnswer.Refusal.alreadyMember(ServerID(number)))")
+        while case let outcome = try? Administrator.execute(
+          ["ADD", "\(number)"], atOneOf: addresses, password: password),
+          outcome?.kind != .done, outcome != wasAdded
+        { Thread.sleep(forTimeInterval: 0.2) }
         try? folders.setJoining(false, number)
       }
     }

@@ -19,6 +19,8 @@ final class LocalServer {
   /// Whether the server waits to be added to a cluster.
   var isJoining = false
   var trustsFolder = false
+  /// Whether a trial may inject faults through admin commands.
+  var isInTrial = false
   /// The spare delay in milliseconds. It is on by default, because local servers share a disk.
   var spareDelay = defaultSpareDelay
   /// The cluster's password and the file that contains it.
@@ -87,6 +89,7 @@ final class LocalServer {
       "--lesson", "\(lesson)", "--spare-delay", "\(spareDelay)",
     ]
     if isJoining { process.arguments? += ["--join"] }
+    if isInTrial { process.arguments? += ["--in-trial"] }
     if trustsFolder { process.arguments? += ["--trust-folder"] }
     if let password { process.arguments? += ["--password-file", password.file] }
     process.standardInput = input

@@ -11,7 +11,8 @@ struct ServeCommand {
 
   init(_ commandLine: [String]) throws {
     let arguments = try Arguments(
-      commandLine, of: "cluster serve", flags: ["--end-with-parent", "--join", "--trust-folder"],
+      commandLine, of: "cluster serve",
+      flags: ["--allow-unauthenticated", "--end-with-parent", "--in-trial", "--join", "--trust-folder"],
       values: [
         "--id", "--servers", "--data", "--redis", "--status", "--cluster", "--groups", "--lesson", "--password-file",
         "--spare-delay", "--listen",
@@ -39,6 +40,8 @@ struct ServeCommand {
       configuration.groups = groups
       configuration.lesson = lesson
       configuration.password = password
+      configuration.allowsUnauthenticated = arguments.has("--allow-unauthenticated")
+      configuration.hasTestHooks = arguments.has("--in-trial")
       configuration.spareDelay = .milliseconds(spareDelay)
       configuration.trustsFolder = arguments.has("--trust-folder")
       if let text = arguments.text("--status") { configuration.status = try Address(text) }

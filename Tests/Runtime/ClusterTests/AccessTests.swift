@@ -104,16 +104,23 @@ struct AccessTests {
   }
 
   @Test(
-    "listening on a non-loopback address without a password produces a warning",
-    arguments: [("127.0.0.2", false), ("::1", false), ("0.0.0.0", true), ("::", true), ("192.0.2.1", true)])
-  func warning(host: String, isExposed: Bool) throws {
+    "a server listens beyond loopback only with a password, or if that is explicitly waived",
+    arguments: [("127.0.0.2", false), ("::1", false), ("0.0.0.0", true), ("::", true), ("192.0.2.1", true)],
+    ["peers", "redis", "status"])
+  func exposure(address: (host: String, isExposed: Bool), port: String) throws {
     // Nothing listens or connects here: the configuration is only inspected.
-    let address = Address(host: "127.0.0.1", port: 1)
+    let (local, other) = (Address(host: "127.0.0.1", port: 1), Address(host: address.host, port: 2))
     var configuration = try NodeConfiguration(
-      1, of: "test", at: [1: address], redis: Address(host: host, port: 2), folder: "")
-    #expect((configuration.exposureWarning != nil) == isExposed)
+      1, of: "test", at: [1: local], redis: port == "redis" ? other : nil, folder: "/no/such/folder")
+    if port == "peers" { configuration.listen = other }
+    if port == "status" { configuration.status = other }
+    let failure = #expect(throws: ClusterFailure.self) { try Node<TestCluster.Server>(configuration) { _ in } }
+    #expect(failure?.description.contains("--allow-unauthenticated") == address.isExposed)
+    configuration.allowsUnauthenticated = true
+    try configuration.checkExposure()
+    configuration.allowsUnauthenticated = false
     configuration.password = try Password("secret")
-    #expect(configuration.exposureWarning == nil)
+    try configuration.checkExposure()
     // 115 and 101 are the first bytes of "secret".
     #expect(!"\(configuration)".contains("115, 101"), "Expected the description to omit the password.")
   }

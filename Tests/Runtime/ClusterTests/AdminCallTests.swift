@@ -90,3 +90,11 @@ extension AdminCall {
     return if case .end(let result) = step { result.kind } else { nil }
   }
 }
+
+extension AdminCall {
+  /// A call after an attempt that may have taken effect.
+  init(_ command: AdminCommand, mayHaveEffect: Bool) {
+    self.init(command)
+    self.mayHaveEffect = mayHaveEffect
+  }
+}

@@ -14,14 +14,15 @@ struct BackpressureTests {
     let request = AppendEntries(term: 1, previous: last, entries: [entry], commitIndex: last.index.next)
     node.servers[0].messages = [(.appendEntries(request), from: 1)]
     node.applyBackpressure()
-    node.servers[0].handleMessages()
+    node.servers[0].handleMessages(within: &node.space.credit)
     try node.performEffects()
   }
 
   @Test("a follower declines entries once 32 MiB are waiting, and accepts them again when it has applied those")
   func backlogLimit() throws {
-    let cluster = try TestCluster(of: 3, clock: TestClock(), startingServers: false)
-    try cluster.start(2)
+    let cluster = try TestCluster(of: 3, clock: TestClock())
+    try cluster.awaitFounding()
+    for id in [1, 3] as ServerSet { cluster.kill(id) }
     let node = try #require(cluster.nodes[2])
     for _ in 1...40 { try deliverEntry(to: node) }
     #expect(node.server.status.last.index == 32)
@@ -66,11 +67,12 @@ struct BackpressureTests {
   /// Runs the cluster while one server's backlog of unapplied entries is held at 64 MiB, which is above its limit.
   private func run(_ cluster: TestCluster, withFullBacklogAt id: ServerID, until condition: () -> Bool) throws {
     let hosted = try #require(cluster.nodes[id]).servers[0]
+    defer { hosted.space.oldBacklog = 0 }
     try cluster.run(
       until: {
         // Pretend that entries are waiting to be applied, and that they have grown by this many bytes.
         hosted.hasWork = true
-        hosted.backlog.growth = 1 << 26
+        hosted.space.oldBacklog = -1 << 26
         return condition()
       }, "progress while \(id) declines entries")
   }

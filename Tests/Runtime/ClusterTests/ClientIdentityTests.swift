@@ -50,22 +50,24 @@ struct ClientIdentityTests {
     #expect(client.isConnected(to: 1) == isBatch)
   }
 
-  @Test("a client from before the first election accepts a late founder and a reset, but not an unrelated server")
+  @Test("a client from before the first election accepts a reset, but not an unrelated server")
   func lifetime() throws {
     let knownCluster = makeKnownCluster()
     let client = ServerConnections(to: knownCluster)
     try cluster.start(1)
     try run(client) { client.isConnected(to: 1) }
-    try cluster.start(2)
+    for id in [2, 3] as ServerSet { try cluster.start(id) }
     try run(client) { knownCluster.identity != nil }
-    try cluster.start(3)
     try cluster.awaitReplication()
 
     for id in [1, 2] as ServerSet { try cluster.killAndDeleteFolder(of: id) }
     try cluster.awaitNoLeader()
     #expect(try cluster.adminCommand(3, "RESET 3") == "OK")
 
-    // S1 founds a new cluster by itself.
+    // S1 founds a new cluster by itself. It would stop if S3 told it of its earlier folder.
+    cluster.kill(3)
+    try cluster.editOwnerFile(of: 3) { $0.addresses[1] = nil }
+    try cluster.start(3, withAddressesOf: [3])
     try cluster.start(1, withAddressesOf: [1])
     client.reset()
     try run(client) { client.isConnected(to: 3) && (client.refusal != nil || client.isConnected(to: 1)) }

@@ -15,6 +15,7 @@ struct ClusterLoadTests {
     let clock = TestClock()
     let cluster = try TestCluster(of: 3, proxying: 3, clock: clock, tick: .milliseconds(2))
     let proxy = try #require(cluster.proxy)
+    try cluster.awaitFounding()
     cluster.kill(3)
     let client = try cluster.connect(to: 1)
     let keyCount = 40
@@ -54,6 +55,7 @@ struct ClusterLoadTests {
   func installation(underNextLeader: Bool) throws {
     let disk = BlockingDisk()
     let cluster = try TestCluster(of: 3, on: [.posix, .posix, disk.calls])
+    try cluster.awaitFounding()
     cluster.kill(3)
     let client = try cluster.connect(to: 1)
     #expect(try cluster.reply(to: "SET a 1", of: client) == "+OK")
@@ -197,7 +199,7 @@ struct ClusterLoadTests {
     try cluster.run(
       until: {
         clock.advance(by: .milliseconds(200))
-        return clients.evictions > 0 && clients.backlog <= 64 << 20
+        return clients.memory.evictions > 0 && clients.backlog <= 64 << 20
       }, "clients to be evicted")
     #expect(try cluster.reply(to: "PING", of: lightClient) == "+PONG" && clients.count > 1)
     withExtendedLifetime(stalledClients) {}
@@ -215,7 +217,7 @@ struct ClusterLoadTests {
         // This only flushes the remaining commands.
         client.sendWithoutReading("", times: 0)
         clock.advance(by: .seconds(1))
-        return clients.evictions == 1
+        return clients.memory.evictions == 1
       }, "the client to be evicted")
   }
 
@@ -241,14 +243,12 @@ struct ClusterLoadTests {
     for (command, reply) in [
       ("SET snapshot_rate 1000", "OK"),
       ("SET snapshot_rate 0", "-ERR snapshot_rate must be between 1 and 1000000000000, not 0"),
-      ("SET sync_delay 10001", "-ERR sync_delay must be between 0 and 10000"),
-      ("SET sync_delay \(Int.max)", "-ERR sync_delay must be between 0 and 10000"),
+      ("SET sync_delay 1", "-ERR cannot set sync_delay"),
       ("SET most_clients \(Int.max)", "-ERR most_clients must be between 1 and"),
       ("SET spare_delay 0", "OK"), ("SET spare_delay 11", "-ERR spare_delay must be between 0 and 10,"),
       (
         "SET heartbeat_interval 5",
-        "-ERR cannot set heartbeat_interval: "
-          + "only snapshot_rate, most_clients, spare_delay and sync_delay can be changed"
+        "-ERR cannot set heartbeat_interval: only snapshot_rate, most_clients and spare_delay can be changed"
       ),
     ] { #expect(try cluster.reply(to: "RAFT \(command)", of: client).hasPrefix(reply)) }
     let status = try #require(cluster.nodes[1]?.status)

@@ -157,7 +157,7 @@ final class CustomMachineTests {
     func check(_ node: Node<some ProcessServer>) throws {
       let client = RedisTestClient(Connection(try #require(Socket.connecting(to: try port.resolved()))))
       let lastPosition = node.server().status.last
-      let commands = ["GET x", "SET x 1", "DBSIZE", "WATCH x", "MULTI", "EXEC", "PING", "RAFT SET sync_delay 0"]
+      let commands = ["GET x", "SET x 1", "DBSIZE", "WATCH x", "MULTI", "EXEC", "PING", "RAFT SET spare_delay 0"]
       for command in commands { client.send(command) }
       let deadline = ContinuousClock.now + .seconds(120)
       while client.pollReplyCount() < commands.count, .now < deadline { try node.turn(waitingAtMost: .milliseconds(1)) }

@@ -37,7 +37,7 @@ struct DiskTests {
     hosted.markSynced()
 
     hosted.requests = [(Request(number: 1, .open), from: 7), (Request(number: 1, .open), from: 8)]
-    hosted.handleRequests()
+    hosted.handleRequests(upTo: .max, previewingOn: .global())
     let orderedEffects = hosted.takeEffects()
     #expect(orderedEffects.early.count == 1)
     let delayedRequests = orderedEffects.rest.filter { if case .send(.appendEntries, _) = $0 { true } else { false } }

@@ -52,45 +52,6 @@ struct FailedSnapshotTests {
     #expect(try cluster.reply(from: 1, to: "STRLEN k1") == ":\(value.count)")
   }
 
-  @Test("a nearly full disk refuses new data, but not reads and deletions")
-  func lowDiskSpace() throws {
-    let cluster = try TestCluster(of: 1, on: [disk.calls], clock: clock, tick: .milliseconds(10))
-    // A server keeps a reserve of 64 MiB free.
-    disk.freeBytes = 1 << 26
-    try cluster.run(eventLoopTurns: 20)
-    #expect(try cluster.reply(from: 1, to: "MSET a 1 b 2") == "+OK")
-
-    disk.freeBytes -= 1
-    try cluster.awaitLogLine("warning: S1 is low on disk space")
-    let lastPosition = cluster.nodes[1]?.server.status.last
-    #expect(try cluster.reply(from: 1, to: "SET a 3").hasPrefix("-OOM the disk is nearly full"))
-    #expect(cluster.nodes[1]?.server.status.last == lastPosition, "Expected the refusal to take no space in the log.")
-    #expect(try cluster.reply(from: 1, to: "GET a") == "1")
-    #expect(try cluster.reply(from: 1, to: "DEL b") == ":1")
-
-    disk.freeBytes = SmallDisk.capacity
-    try cluster.awaitLogLine("S1 is no longer low on disk space")
-    #expect(try cluster.reply(from: 1, to: "SET a 3") == "+OK")
-  }
-
-  @Test("writes that are already queued when the disk fills up are refused too")
-  func queuedWrites() throws {
-    let cluster = try TestCluster(
-      of: 3, on: [disk.calls], clock: clock, tick: .milliseconds(10), startingServers: false)
-    try cluster.start(1)
-    let clients = try (1...10).map { _ in try cluster.connect(to: 1) }
-    for client in clients {
-      client.sendWithoutReading("INCR n", times: 1)
-      try cluster.run(eventLoopTurns: 3)
-    }
-    disk.freeBytes = 1 << 20
-    try cluster.awaitLogLine("S1 is low on disk space")
-    try cluster.start(2)
-    try cluster.run(until: { clients.count { $0.pollReplyCount() > 0 } == 10 }, "all replies")
-    // Two of the commands were already in flight.
-    #expect(clients.count { $0.takeReply().hasPrefix("-OOM") } == 8)
-  }
-
   @Test("a log does not grow while a snapshot is using the reserved disk space", arguments: [1, 2] as [ServerID])
   func sharedReserve(id: ServerID) throws {
     let blockingDisk = BlockingDisk()
@@ -112,6 +73,7 @@ struct FailedSnapshotTests {
     _ = client.pollReplyCount()
     try cluster.run(eventLoopTurns: 50)
     #expect(cluster.nodes[id]?.server.status.last == lastPosition)
+    disk.freeBytes = SmallDisk.capacity
     blockingDisk.unblockSnapshotWrites()
     try cluster.run(until: { client.pollReplyCount() > 0 }, "the write")
     #expect(client.takeReply() == ":2")
@@ -144,6 +106,7 @@ struct FailedSnapshotTests {
   @Test("a follower that cannot store a snapshot keeps running, causes no election, and installs one later")
   func installation() throws {
     let cluster = try TestCluster(of: 3, on: [.posix, .posix, disk.calls], clock: clock, tick: .milliseconds(10))
+    try cluster.awaitFounding()
     cluster.kill(3)
     #expect(try cluster.makeLeader(1, thenSend: "SET a 1") == "+OK")
     #expect(try cluster.reply(from: 1, to: "RAFT SNAPSHOT") == "OK")
@@ -165,6 +128,7 @@ struct FailedSnapshotTests {
   @Test("a follower that could not store a snapshot still accepts a new leader's entries")
   func newLeader() throws {
     let cluster = try TestCluster(of: 3, on: [.posix, .posix, disk.calls], clock: clock, tick: .milliseconds(10))
+    try cluster.awaitFounding()
     cluster.kill(3)
     #expect(try cluster.makeLeader(1, thenSend: "SET a 1") == "+OK")
     #expect(try cluster.reply(from: 1, to: "RAFT SNAPSHOT") == "OK")

@@ -152,3 +152,11 @@ struct HostedServerTests {
     #expect(orderedEffects.rest.last == .send(request, to: 3))
   }
 }
+
+extension HostedServer {
+  /// Handles the queued messages without a limit on space.
+  fileprivate func handleMessages() {
+    var credit = Int.max
+    handleMessages(within: &credit)
+  }
+}

@@ -9,7 +9,7 @@ import Vocabulary
 struct LoggingTests {
   @Test("each event of an incident is logged, and a healthy cluster logs nothing")
   func incident() throws {
-    let cluster = try TestCluster.onTestClock(of: 3)
+    let cluster = try TestCluster(of: 3, clock: TestClock(), tick: .milliseconds(10)) { $0.hasTestHooks = true }
     _ = try cluster.makeLeader(1, thenSend: "INCR n")
     try cluster.awaitReplication()
     let firstNewLine = cluster.logLines.count

@@ -31,6 +31,13 @@ private final class NodeHost<Server: ProcessServer, Tested: RaftServer>: Running
     }
     self.configurations = configurations
     try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
+    // The rules apply once the founders have met.
+    for configuration in configurations.values.map({ $0.running(Server.self) }) {
+      var disk = try FileDisk(folder: configuration.folder)
+      var record = FolderRecord(for: configuration)
+      record.identity.folders = addresses.mapValues { UInt64($0.port) }
+      try DataFolder(on: disk, for: configuration).prepare(record, on: &disk)
+    }
   }
 
   deinit { try? FileManager.default.removeItem(at: folder) }
@@ -92,7 +99,8 @@ struct NodeConformanceTests {
     let node = try Node<WithoutTransfers<WithoutChanges<WithoutLog<Probe<ArmsTimerOnly>>>>>(configuration) { _ in }
     let peerConnection = Connection(try #require(Socket.connecting(to: try address.resolved())))
     let message = Message.timeoutNow(TimeoutNow(term: 1))
-    var greeting = Greeting(cluster: "test", sender: 2, receiver: 1, address: "127.0.0.1:1", incarnation: 1)
+    let identity = ClusterIdentity(founders: [1, 2], folders: [2: 1])
+    var greeting = Greeting(cluster: "test", sender: 2, receiver: 1, address: "127.0.0.1:1", identity: identity)
     greeting.service = .byteLevel
     for frame in [.greeting(greeting), .message(message)] as [PeerFrame] {
       peerConnection.send(frame.bytes)

@@ -27,7 +27,10 @@ struct OperationsTests {
 
   @Test("a server with another cluster's log is rejected even if the cluster names and founder IDs match")
   func foreignLog() throws {
-    let cluster = try TestCluster.onTestClock(of: 2)
+    let clock = TestClock()
+    let cluster = try TestCluster(of: 2, clock: clock, tick: .milliseconds(10))
+    // In its first minute, a new cluster would suspect that its own volumes are missing.
+    clock.advance(by: .seconds(60))
     let otherCluster = try TestCluster.onTestClock(of: 2)
     #expect(try cluster.reply(from: 1, to: "SET a own") == "+OK")
     #expect(try otherCluster.reply(from: 1, to: "SET a foreign") == "+OK")
@@ -45,10 +48,10 @@ struct OperationsTests {
     let cluster = try TestCluster.onTestClock(of: 1)
     #expect(try cluster.reply(from: 1, to: "SET a precious") == "+OK")
     cluster.kill(1)
-    for id in [2, 3] as ServerSet { try cluster.start(id, withAddressesOf: [1, 2, 3]) }
+    for id in [2, 3] as ServerSet { try cluster.start(id, withAddressesOf: [2, 3]) }
     #expect(try cluster.reply(from: 2, to: "SET a other") == "+OK")
     try cluster.start(1)
-    try cluster.awaitLogLine("the log of S1 belongs to another cluster")
+    try cluster.awaitLogLine("the log of S1 belongs to another cluster. Keep both data folders")
     try cluster.run(eventLoopTurns: 100)
     #expect(try cluster.reply(from: 1, to: "GET a") == "precious")
   }

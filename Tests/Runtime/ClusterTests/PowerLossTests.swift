@@ -234,8 +234,9 @@ private final class ScriptedPeer {
       let address = try #require(configuration.addresses[1])
       let connection = Connection(try #require(Socket.connecting(to: try address.resolved())))
       connections.append(connection)
-      connection.send(
-        PeerFrame.greeting(Greeting(cluster: "test", sender: 2, receiver: 1, address: "x:1", incarnation: 2)).bytes)
+      let identity = ClusterIdentity(founders: [1, 2, 3], folders: [2: 2, 3: 3])
+      let greeting = Greeting(cluster: "test", sender: 2, receiver: 1, address: "x:1", identity: identity)
+      connection.send(PeerFrame.greeting(greeting).bytes)
       for (number, message) in Self.messages.enumerated() {
         connection.send(PeerFrame.message(message).bytes)
         try server.run {

@@ -29,6 +29,7 @@ struct RecoveryTests {
     let cluster = try TestCluster(of: 3, clock: TestClock(), tick: .milliseconds(10)) {
       $0.settings.snapshots.maxLogSize = 0
     }
+    try cluster.awaitFounding()
     cluster.kill(3)
     try writeLargeValues(36, to: cluster)
     let id = try #require(cluster.leader)
@@ -154,7 +155,8 @@ struct RecoveryTests {
     let cluster = try TestCluster.onTestClock(of: 3, startingServers: false)
     try cluster.start(1)
     let connection = try connectToServerPort(of: cluster)
-    let greeting = Greeting(cluster: "test", sender: 2, receiver: 1, address: "x:1", incarnation: 2)
+    let identity = ClusterIdentity(founders: [1, 2, 3], folders: [2: 2, 3: 3])
+    let greeting = Greeting(cluster: "test", sender: 2, receiver: 1, address: "x:1", identity: identity)
     connection.send(PeerFrame.greeting(greeting).bytes)
     connection.send(PeerFrame.message(.appendEntries(AppendEntries(term: 1, previous: .origin, commitIndex: 0))).bytes)
 

@@ -59,7 +59,7 @@ struct ReleasedProtocolTests {
   /// (BUSY), or a keep-alive with the seconds of silence to tolerate (ALIVE). It is sent as an admin command.
   private static let notices: [String: Notice] = [
     "LEADER": .leader(2, 3), "DIGEST": .digest(StateDigest(of: [1], at: 5)), "BUSY": .busy,
-    "ALIVE": .alive(tolerance: 7), "TIMEOUT": .electionTimeout(.milliseconds(500)),
+    "ALIVE": .alive(tolerance: 7), "TIMEOUT": .electionTimeout(.milliseconds(500)), "SPACE": .space(.full, data: 9),
     "SERVER": .server(ServerIntroduction(server: 2, service: .typed, takesBatches: false, identity: identity)),
   ]
 

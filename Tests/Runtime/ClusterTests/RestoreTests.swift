@@ -39,7 +39,8 @@ struct RestoreTests {
     #expect(text.contains("service: \(kind?.name ?? "unknown")") && text.contains("Not checked"))
     #expect(text.contains("serve --id") == (kind == .keyValue || kind == nil))
     #expect(text.contains("cannot be determined") == (kind == nil))
-    #expect(text.contains("--min-position") == (kind == .typed))
+    let entries = try CourseJournal.state(in: cluster.files(of: 1)["journal"] ?? []).entries
+    #expect(entries.count == (kind == .typed ? 3 : 1), "Expected only a typed service to skip its lost positions.")
     #expect(try cluster.files(of: 1)["service"] == ServiceRecord(kind: kind, isRestored: true).bytes)
   }
 

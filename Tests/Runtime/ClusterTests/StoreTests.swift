@@ -58,7 +58,7 @@ struct StoreTests {
       batcher.add(StoreWork(pipeline: BatchedRequest.Pipeline(commands: [KeyCommand(.count)]), client: 9))
       var caller: ClientID?
       var requests: [StoreRequest] = []
-      batcher.takeRequests(into: &requests, using: &clientIDs, isDiskFull: false)
+      batcher.takeRequests(into: &requests, using: &clientIDs)
       var limit = LoopLimit(100)
       while let request = requests.popLast() {
         try limit.check()
@@ -68,7 +68,7 @@ struct StoreTests {
         let response = Response(
           to: request.request.number, isOpening ? .opened(7) : .done(result), members: [1], asOf: .zero)
         _ = batcher.receive(response, from: 1, to: request.from)
-        batcher.takeRequests(into: &requests, using: &clientIDs, isDiskFull: false)
+        batcher.takeRequests(into: &requests, using: &clientIDs)
       }
       return try #require(caller)
     }

@@ -52,6 +52,11 @@ extension TestCluster {
     try Data(record.bytes).write(to: file)
   }
 
+  /// Runs until all founders have met. From then on, a majority can elect a leader.
+  func awaitFounding() throws {
+    try run(until: { nodes.values.allSatisfy { !$0.servers[0].isFounding } }, "the founders to meet")
+  }
+
   /// Runs until all running servers have committed the same log in every group.
   func awaitReplication() throws {
     try run(

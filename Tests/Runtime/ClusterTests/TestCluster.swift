@@ -160,7 +160,9 @@ final class TestCluster {
     var lastReply = ""
     try run(
       until: {
-        lastReply = try reply(from: id, to: "RAFT \(command)")
+        let client = try connect(to: id)
+        if groups > 1 { _ = try reply(to: "SELECT 0", of: client) }
+        lastReply = try reply(to: "RAFT \(command)", of: client)
         return !lastReply.hasPrefix("-TRYAGAIN") && !lastReply.contains("has not connected")
       }, "a reply to \(command)")
     return lastReply

@@ -103,14 +103,14 @@ class Names(ProcessTest):
         self.await_line(1, "no connection to S2 (remote:7102) at 192.0.2.2:7102: Network is unreachable")
 
     def test_listening_on_a_wildcard(self):
-        self.serve(1, "1=own:7101,2=remote:7102", "--listen", "0.0.0.0:7101")
+        self.serve(1, "1=own:7101,2=remote:7102", "--listen", "0.0.0.0:7101", "--allow-unauthenticated")
         self.await_line(1, "no connection to S2")
         time.sleep(1)
         self.assertNotRegex(self.log(1), "loopback address|wildcard")
 
     def test_advertised_wildcard(self):
         self.serve(1, "1=127.0.0.1:7101")
-        self.serve(2, "1=127.0.0.1:7101,2=0.0.0.0:7102", "--join")
+        self.serve(2, "1=127.0.0.1:7101,2=0.0.0.0:7102", "--join", "--allow-unauthenticated")
         for server in (1, 2):
             self.await_line(server, "cannot reach S2 at the wildcard address 0.0.0.0:7102")
 

@@ -119,6 +119,9 @@ struct NodeTests {
       let newer = [
         try await service.start(1, as: NewerTextList.self), try await service.start(2, as: NewerTextList.self),
       ]
+      try await service.start(3, as: NewerTextList.self)
+      try await waitUntil { newer[0].status.commitIndex > 0 }
+      try await service.stop(3)
       try await newer[0].submit(.clear, timeout: timeout)
       let configuration = try service.configuration(3)
       let failure = await #expect(throws: ClusterFailure.self) {

@@ -62,6 +62,8 @@ package final class SimulatedSystem: Sendable {
   /// The system calls with which a `FileDisk` uses this file system.
   package var calls: SystemCalls {
     var calls = SystemCalls.posix
+    // These would reach the real system with a simulated descriptor.
+    (calls.space, calls.makePrivate, calls.exists) = (nil, nil, nil)
     calls.makeFolder = { path throws(SystemError) in
       try self.perform("mkdir") { system throws(SystemError) in try system.makeFolder(path) }
     }

@@ -20,7 +20,7 @@ package struct AdminCall {
 
   private let command: AdminCommand
   /// Whether an attempt may have taken effect, or may still do so.
-  package private(set) var mayHaveEffect: Bool
+  package internal(set) var mayHaveEffect = false
   /// Why the call has not ended yet.
   package private(set) var retryReason: String?
   /// The status in the current attempt, and in the first one that may have taken effect.
@@ -37,11 +37,7 @@ package struct AdminCall {
   /// A leader accepts no commands during a transfer, so it gets this long to serve them before the next attempt.
   private static let transferInterval = Duration.seconds(1)
 
-  /// Starts a call. Set `mayHaveEffect` if it continues an earlier call whose outcome is unknown.
-  package init(_ command: AdminCommand, mayHaveEffect: Bool = false) {
-    self.command = command
-    self.mayHaveEffect = mayHaveEffect
-  }
+  package init(_ command: AdminCommand) { self.command = command }
 
   /// The leader according to the latest status.
   package var leader: ServerID? { view?.leader }

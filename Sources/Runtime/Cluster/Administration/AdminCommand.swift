@@ -25,6 +25,17 @@ package enum AdminCommand: Hashable, Sendable {
     }
   }
 
+  /// Whether the command acts on a group, instead of on the whole process.
+  var isForEachGroup: Bool { isForLeader || changesMembers || self == .snapshot }
+
+  /// Whether the command changes the voters or the learners.
+  var changesMembers: Bool {
+    switch self {
+    case .change, .reset: true
+    case .transfer, .snapshot, .status, .settings, .set: false
+    }
+  }
+
   /// How long `Administrator` retries the command. A new server can need a long time to catch up.
   var timeout: Duration { if case .change = self { .seconds(60) } else { .seconds(10) } }
 

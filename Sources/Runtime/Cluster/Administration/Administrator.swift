@@ -8,17 +8,10 @@ public struct Administrator {
   /// The timeout for each reply.
   private let timeout: Duration
 
-  /// Connects to a server's Redis port. `timeout` is the timeout for each reply.
+  /// Connects to a server's Redis port. As with any Redis client, the password is sent in plain text.
   ///
   /// - Throws: `ClusterFailure` if the address cannot be resolved or the connection cannot be opened.
-  public init(at address: Address, timeout: Duration = .seconds(90)) throws(ClusterFailure) {
-    try self.init(at: address, password: nil, timeout: timeout)
-  }
-
-  /// Connects to a server that may require a password. As with any Redis client, the password is sent in plain text.
-  ///
-  /// - Throws: `ClusterFailure` if the address cannot be resolved or the connection cannot be opened.
-  public init(at address: Address, password: Password?, timeout: Duration = .seconds(90)) throws(ClusterFailure) {
+  public init(at address: Address, password: Password? = nil, timeout: Duration = .seconds(90)) throws(ClusterFailure) {
     self.address = address
     self.password = password
     self.timeout = timeout
@@ -39,44 +32,18 @@ public struct Administrator {
     throw ClusterFailure("no response from \(address) (\(failures.joined(separator: "; ")))")
   }
 
-  /// Executes an admin command on a cluster. `arguments` are the arguments of `RAFT`, such as `["ADD", "4"]`.
-  ///
-  /// Any server can forward a membership change or a leadership transfer to the leader, so for these commands the
-  /// method tries each address in turn. All other commands apply to the server at the first address. After a temporary
-  /// failure, it retries a membership change for a minute, and any other command for ten seconds.
-  ///
-  /// - Throws: `ClusterFailure` if no server responds. In that case the command was not sent.
-  public static func execute(
-    _ arguments: [String], in group: Int = 0, atOneOf addresses: [Address]
-  ) throws(ClusterFailure) -> AdminResult {
-    try execute(arguments, in: group, atOneOf: addresses, password: nil)
-  }
-
-  /// Like `execute(_:in:atOneOf:)`, for a cluster that may require a password.
-  ///
-  /// - Throws: `ClusterFailure` if no server responds. In that case the command was not sent.
-  public static func execute(
-    _ arguments: [String], in group: Int = 0, atOneOf addresses: [Address], password: Password?
-  ) throws(ClusterFailure) -> AdminResult {
-    try execute(arguments, in: group, atOneOf: addresses, password: password, timeout: nil)
-  }
-
-  /// Executes a command, and starts no attempt after `timeout` or, if that is nil, after the command's default.
-  ///
-  /// - Parameters:
-  ///   - mayHaveEffect: whether the command may have been executed before, so that finding it completed is a success.
-  ///   - onRetry: called with the reason for each retry.
-  package static func execute(
-    _ arguments: [String], in group: Int, atOneOf addresses: [Address], password: Password?, timeout: Duration?,
-    mayHaveEffect: Bool = false, onRetry: (String) -> Void = { _ in }
+  /// Executes a command in one group.
+  static func execute(
+    _ arguments: [String], inGroup group: Int, atOneOf addresses: [Address], password: Password?,
+    onRetry: (String) -> Void
   ) throws(ClusterFailure) -> AdminResult {
     guard let first = addresses.first else { throw ClusterFailure("no server address was given") }
     let command = AdminCommand(arguments)
-    let deadline = MonotonicInstant.now + (timeout ?? command?.timeout ?? .zero)
+    let deadline = MonotonicInstant.now + (command?.timeout ?? .zero)
     guard let command, command.isForLeader else {
       return try Administrator(at: first, password: password).execute(arguments, in: group, until: deadline, onRetry)
     }
-    var call = AdminCall(command, mayHaveEffect: mayHaveEffect)
+    var call = AdminCall(command)
     while true {
       var failures: [String] = []
       for address in addresses {

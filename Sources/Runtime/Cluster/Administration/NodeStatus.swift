@@ -56,6 +56,7 @@ struct NodeStatus: Sendable {
       .text("snapshot_status", "Background snapshot activity: idle, saving or loading", hosted.snapshots.status),
       .number("snapshot_failed", "Whether the latest snapshot was unusable", hosted.snapshots.failure == nil ? 0 : 1),
       .text("snapshot_failure", "Why that snapshot was unusable", hosted.snapshots.failure ?? ""),
+      .number("full", "Shortage of memory or disk space, from 0 to 3", hosted.admission.shortage.level.rawValue),
       .number("diverged", "Whether a peer's state differed in the latest comparison", divergent.isEmpty ? 0 : 1),
       .text("divergent_peers", "Peers whose states differed", divergent),
       .number("last_index", "Index of the last log entry", status.last.index.intValue),
@@ -71,15 +72,24 @@ struct NodeStatus: Sendable {
   }
 
   /// The process-wide fields.
-  static func process(_ network: NodeNetwork, _ clients: RedisClients, _ registry: PeerRegistry) -> [Field] {
+  static func process(of node: Node<some ProcessServer>) -> [Field] {
+    let (network, clients, registry, groups) = (node.network, node.clients, node.registry, node.servers)
     let refusals = network.refusals + clients.refusals
+    let missing = network.connected.compactMap { id in
+      registry.groupCounts[id].flatMap { $0 == groups.count ? nil : "\(id) hosts \($0) groups, not \(groups.count)" }
+    }
+    let differing = groups.dropFirst().compactMap { hosted in
+      hosted.difference(from: groups[0]).map { "group \(hosted.group) \($0)" }
+    }
     return [
       .text("identity", "Founding servers and their folder numbers", registry.record.identity),
+      .text("founding_waits_for", "Founders needed for the first election", registry.record.identity.awaitedFounders),
+      .text("differing_groups", "Groups that need attention", (missing + differing).joined(separator: "; ")),
       .text("connected", "Connected peers", network.connected),
       .number("clients", "Connected Redis clients", clients.count),
       .number("client_backlog", "Unsent replies to Redis clients, in bytes", clients.backlog),
       .number("refused_connections", "Connections closed because of invalid or rejected input", refusals),
-      .number("evicted_clients", "Redis clients disconnected to enforce the memory limit", clients.evictions),
+      .number("evicted_clients", "Clients disconnected to enforce their memory limit", clients.memory.evictions),
       .number("memory", "Peak memory use of the process, in bytes", ResourceUsage.peakMemory),
       .number("descriptors", "Open file descriptors", ResourceUsage.descriptors),
     ]
@@ -102,6 +112,16 @@ struct NodeStatus: Sendable {
     let others = followers.map { "    \"\($0.id)\": \($0.matchIndex)" }.joined(separator: ",\n")
     let list = others.isEmpty ? "{}" : "{\n\(others)\n  }"
     return "{\n" + (own + ["  \"match_index\": \(list)"]).joined(separator: ",\n") + "\n}\n"
+  }
+}
+
+extension HostedServer {
+  /// What an operator would miss by reading only the status of the first group.
+  fileprivate func difference(from first: HostedServer) -> String? {
+    if currentConfiguration != first.currentConfiguration { return "has the configuration \(currentConfiguration)" }
+    if !divergentPeers.isEmpty { return "has diverged" }
+    if snapshots.failure != nil { return "has a failed snapshot" }
+    return durable?.isLeader == true || durable?.role.followed != nil ? nil : "has no leader"
   }
 }
 

@@ -1,10 +1,4 @@
-#if canImport(Darwin)
-  import Darwin
-#elseif canImport(Musl)
-  import Musl
-#else
-  import Glibc
-#endif
+import Foundation
 
 /// The resource usage of this process.
 enum ResourceUsage {
@@ -24,13 +18,23 @@ enum ResourceUsage {
     #endif
   }
 
-  /// The number of open file descriptors.
-  static var descriptors: Int {
-    guard let folder = opendir("/dev/fd") else { return 0 }
-    defer { closedir(folder) }
-    var count = 0
-    while readdir(folder) != nil { count += 1 }
-    // Exclude ".", ".." and the descriptor of the listing itself.
-    return max(0, count - 3)
+  /// The memory limits that Linux sets for this process: its resource limits, and those of its cgroup and that cgroup's
+  /// ancestors, in either version of cgroups.
+  static func memoryLimits(reading read: (String) -> String? = { try? String(contentsOfFile: $0, encoding: .utf8) })
+    -> [Int]
+  {
+    // Libraries and stacks take address space too.
+    let resources = (read("/proc/self/limits") ?? "").matches(of: /Max (data size|address space) +(\d+)/)
+      .compactMap { line in Int(line.2).map { line.1 == "data size" ? $0 : $0 / 4 * 3 } }
+    return resources
+      + (read("/proc/self/cgroup") ?? "").matches(of: /(?m)^\d+:(memory)?:(.*)$/).flatMap { line in
+        let (root, file) = line.1 == nil ? ("", "memory.max") : ("/memory", "memory.limit_in_bytes")
+        let path = line.2.split(separator: "/")
+        let folders = (0...path.count).map { "/sys/fs/cgroup\(root)/\(path.prefix($0).map { "\($0)/" }.joined())" }
+        return folders.compactMap { read($0 + file).flatMap { Int($0.filter(\.isNumber)) } }
+      }
   }
+
+  /// The number of open file descriptors, without that of the listing itself.
+  static var descriptors: Int { ((try? FileManager.default.contentsOfDirectory(atPath: "/dev/fd").count) ?? 1) - 1 }
 }

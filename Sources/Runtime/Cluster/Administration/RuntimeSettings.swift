@@ -10,12 +10,14 @@ struct RuntimeSettings {
   private(set) var spareDelay = Duration.zero
   /// An artificial delay added to each sync, to simulate a slow disk.
   private(set) var syncDelay = Duration.zero
+  private let hasTestHooks: Bool
 
   /// The number of file descriptors available for Redis clients.
   private static let maxSockets = DescriptorBudget.current.redisClients
 
   /// The initial settings of a process.
   init(_ configuration: NodeConfiguration) throws(ClusterFailure) {
+    hasTestHooks = configuration.hasTestHooks
     try set("spare_delay", to: Int(configuration.spareDelay.nanoseconds / 1_000_000))
   }
 
@@ -36,13 +38,13 @@ struct RuntimeSettings {
       // Keep this far below the election timeout, because a heartbeat that carries entries is delayed too.
       try check(0...10)
       spareDelay = .milliseconds(value)
-    case "sync_delay":
+    case "sync_delay" where hasTestHooks:
       // The delay blocks the server's thread, including the command that would reset it, so it must be bounded.
       try check(0...10_000)
       syncDelay = .milliseconds(value)
     default:
       throw ClusterFailure(
-        "cannot set \(name): only snapshot_rate, most_clients, spare_delay and sync_delay can be changed at runtime")
+        "cannot set \(name): only snapshot_rate, most_clients and spare_delay can be changed at runtime")
     }
   }
 
@@ -58,9 +60,6 @@ struct RuntimeSettings {
       .number(
         "spare_delay", "Replication delay for followers not needed for a quorum, in ms (changeable)",
         milliseconds(spareDelay)),
-      .number(
-        "sync_delay", "Delay added to each sync to simulate a slow disk, in ms (changeable)",
-        milliseconds(syncDelay)),
       .number("election_timeout", "Minimum election timeout, in ms", milliseconds(election.timeout.lowerBound)),
       .number("longest_election_timeout", "Maximum election timeout, in ms", milliseconds(election.timeout.upperBound)),
       .number("heartbeat_interval", "Heartbeat interval, in ms", milliseconds(election.heartbeatInterval)),

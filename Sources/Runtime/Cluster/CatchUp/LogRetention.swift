@@ -23,8 +23,7 @@ struct LogRetention {
   private(set) var awaited: ServerSet = []
   private var progressing: ServerSet = []
   private var followers: [ServerID: Follower] = [:]
-  /// The size of the log through an index, while any follower is behind.
-  private var logSize: (bytes: Int, base: Index, through: Index)?
+  private var logSize = LogSize()
   private let settings: SnapshotSettings
 
   /// A follower that lacks more bytes is behind, until it lacks only a quarter of them.
@@ -63,7 +62,7 @@ struct LogRetention {
     progressing = ServerSet(followers.filter { now < $0.value.deadline }.keys)
     let before = awaited
     awaited = ServerSet(progressing.filter { followers[$0]?.isBehind == true })
-    if awaited.isEmpty { logSize = nil } else if isTooLong(log) { awaited = [] }
+    if !awaited.isEmpty, isTooLong(log) { awaited = [] }
     return before.subtracting(awaited).map { id in
       guard let follower = followers[id] else { return (id, .disconnected) }
       guard follower.isBehind else { return (id, .caughtUp) }
@@ -89,11 +88,7 @@ struct LogRetention {
   }
 
   private mutating func isTooLong(_ log: PersistentState) -> Bool {
-    let base = log.base.index
-    let end = log.last.index
-    let known = logSize?.base == base ? logSize : nil
-    let bytes = (known?.bytes ?? 0) + log.size(after: known?.through ?? base, through: end)
-    logSize = (bytes, base, end)
+    let bytes = logSize.update(log, through: log.last.index)
     let snapshotSize = log.snapshot?.data.count ?? 0
     // A small state is cheaper to send again than a long log is to keep.
     return bytes >= min(settings.logLimit(snapshotSize: snapshotSize), max(settings.maxLogSize / 4, 16 * snapshotSize))

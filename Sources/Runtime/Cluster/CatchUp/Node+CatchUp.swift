@@ -5,11 +5,12 @@ import Vocabulary
 extension Node {
   /// Updates a leader's view of its followers, and logs when it starts or stops keeping its log for one.
   func monitorFollowers(of hosted: HostedServer<Server>, at now: MonotonicInstant) {
-    guard Server.compactsLog, let status = hosted.durable, status.isLeader else {
+    guard Server.compactsLog, let status = hosted.durable, status.isLeader, !isWaitingForSpace else {
       return hosted.retention = LogRetention(configuration.groupSettings.snapshots)
     }
     let before = hosted.retention.awaited
-    let endings = hosted.retention.update(status, log: hosted.server.persistent, connected: network.connected, at: now)
+    let connected = network.connected.subtracting(hosted.space.peers(atLeast: .overfull))
+    let endings = hosted.retention.update(status, log: hosted.server.persistent, connected: connected, at: now)
     for id in hosted.retention.awaited.subtracting(before) {
       log("\(name(of: hosted)) is retaining entries for \(id), which is behind", topic: .catchUp(id))
     }
@@ -17,7 +18,7 @@ extension Node {
       let reason =
         switch ending {
         case .caughtUp: "it has caught up"
-        case .disconnected: "it has disconnected, or is not a member"
+        case .disconnected: "it has disconnected, is out of space, or is not a member"
         case .stalled: "it is making no progress"
         case .logTooLong: "the log has reached its limit, so \(id) may need a snapshot"
         }

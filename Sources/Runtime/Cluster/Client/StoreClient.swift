@@ -10,22 +10,12 @@ import Vocabulary
 public final class StoreClient {
   private let client: ClusterClient
 
-  /// Creates a client for the servers at the given addresses. It connects on the first call.
-  ///
-  /// - Throws: `ClusterFailure` if `addresses` is empty.
-  public convenience init(
-    of addresses: [ServerID: Address], in cluster: String = "raft", group: Int = 0,
-    settings: ServiceSettings = NodeConfiguration.settings.service
-  ) throws(ClusterFailure) {
-    try self.init(of: addresses, in: cluster, group: group, password: nil, settings: settings)
-  }
-
-  /// Creates a client for a cluster that may require a password. The client and each server authenticate each other
-  /// without sending the password. Keys and values are not encrypted.
+  /// Creates a client for the servers at the given addresses. It connects on the first call. With a password, the
+  /// client and each server authenticate each other without sending it. Keys and values are not encrypted.
   ///
   /// - Throws: `ClusterFailure` if `addresses` is empty.
   public init(
-    of addresses: [ServerID: Address], in cluster: String = "raft", group: Int = 0, password: Password?,
+    of addresses: [ServerID: Address], in cluster: String = "raft", group: Int = 0, password: Password? = nil,
     settings: ServiceSettings = NodeConfiguration.settings.service
   ) throws(ClusterFailure) {
     let known = KnownCluster(cluster, running: .keyValue, at: addresses, password: password)

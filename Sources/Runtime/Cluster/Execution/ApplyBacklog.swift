@@ -9,8 +9,6 @@ struct ApplyBacklog {
   /// When each server's latest report expires. A ready server sends none.
   private var reports: [ServerID: MonotonicInstant] = [:]
   private let election: ElectionSettings
-  /// The bytes by which the backlog has grown. The log that a server starts with is in memory anyway, and is excluded.
-  var growth = 0
   /// Whether the server declines its leader's entries.
   var isFull = false
 
@@ -20,10 +18,7 @@ struct ApplyBacklog {
     work = (work.time + time, work.entries + max(0, entries))
   }
 
-  mutating func finishWork() {
-    work = (.zero, 0)
-    growth = 0
-  }
+  mutating func finishWork() { work = (.zero, 0) }
 
   /// Whether this server is busy, at its speed so far. The entry in progress counts as applied.
   func isLong(entries: Int) -> Bool {

@@ -1,4 +1,3 @@
-import Persistence
 import Vocabulary
 
 /// A snapshot that may replace the log through `last`.
@@ -20,9 +19,3 @@ package protocol ChecksSnapshots {
   /// Takes a snapshot, and checks that it restores. This is slow, so call it on a copy, on a background thread.
   func checkedSnapshot() throws(ClusterFailure) -> CheckedSnapshot
 }
-
-#if !OPEN_LESSON_3
-  extension Durable: ChecksSnapshots where Server: ChecksSnapshots {
-    package func checkedSnapshot() throws(ClusterFailure) -> CheckedSnapshot { try server.checkedSnapshot() }
-  }
-#endif

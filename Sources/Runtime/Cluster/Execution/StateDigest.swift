@@ -1,7 +1,7 @@
 import Persistence
 import Vocabulary
 
-/// The checksum of a state machine's snapshot after the command at a position.
+/// The checksum of a state at a position: a typed service's snapshot after a command, or the store after an entry.
 package struct StateDigest: Hashable, Sendable {
   let position: Int
   let checksum: UInt32

@@ -5,9 +5,9 @@ import Wire
 /// Identifies a server's cluster, independently of the cluster's name and addresses.
 ///
 /// Every new data folder gets a random number. A cluster is identified by its founders (the voters of its first
-/// configuration) and their folder numbers. The first leader has connected to a majority of the founders, and sends
-/// their numbers ahead of its entries. Any two majorities overlap, so two logs of the same cluster always agree on some
-/// founder's folder number, and logs of different clusters never do.
+/// configuration) and their folder numbers. The first leader knows all of those numbers (before version 7, a majority),
+/// and sends them ahead of its entries. Two logs of the same cluster therefore always agree on some founder's folder
+/// number, and logs of different clusters never do.
 ///
 /// The numbers also reveal a server that has lost its folder, and with it its vote (§5.2).
 package struct ClusterIdentity: Hashable, Sendable {
@@ -35,6 +35,10 @@ package struct ClusterIdentity: Hashable, Sendable {
   var isEstablished = false
   var reset = Reset()
 
+  /// The founders to meet before the first election. A majority is not enough: its folders may be empty only because
+  /// their volumes are not mounted, and the missing founder may have the data.
+  var awaitedFounders: ServerSet { isEstablished ? [] : ServerSet(founders.filter { folders[$0] == nil }) }
+
   /// Decides whether `server`, which has this identity, can work with `peer`, which has `other`.
   func verdict(
     of server: ServerID, on peer: ServerID, with other: ClusterIdentity, optionNames: OptionNames = OptionNames()
@@ -43,7 +47,9 @@ package struct ClusterIdentity: Hashable, Sendable {
   {
     if isEstablished, other.isEstablished {
       guard hasSameFounding(as: other) else {
-        return .refuse("the log of \(peer) belongs to another cluster; a joining server needs an empty data folder")
+        return .refuse(
+          "the log of \(peer) belongs to another cluster. Keep both data folders, because either may have the only "
+            + "copy of its data, and check \(optionNames.folder) and \(optionNames.servers) on both servers")
       }
       if let verdict = resetVerdict(of: server, on: peer, with: other.reset) { return verdict }
     } else if !isEstablished, !other.isEstablished, !founders.isEmpty, !other.founders.isEmpty,
@@ -56,8 +62,7 @@ package struct ClusterIdentity: Hashable, Sendable {
     }
     // If only one side is established, its folder numbers are authoritative.
     if other.isEstablished || !isEstablished, let known = other.folders[server], known != folders[server] {
-      return .stop(
-        "\(peer) recorded a different data folder for \(server), so \(server) has lost its votes and entries")
+      return .stop("\(peer) recorded a different data folder for \(server), which had its votes and entries")
     }
     if isEstablished || !other.isEstablished, let known = folders[peer], known != other.folders[peer] {
       return .refuse(

@@ -114,6 +114,7 @@ struct DataFolder {
   /// Upgrades the folder to the current format. The record is written last, so that it implies that all other files
   /// exist.
   func prepare(_ record: FolderRecord, on disk: inout FileDisk) throws(DiskFailure) {
+    try disk.makePrivate(Self.isServerFile)
     if files[SharedJournal.file]?.isEmpty == false { try SharedJournal.distribute(sharedWrites, on: &disk) }
     for file in requiredFiles where files[file] == nil {
       try disk.perform(.bytes([], of: file, at: 0))
@@ -134,7 +135,13 @@ struct DataFolder {
     ServiceRecord.file + ".new",
   ]
 
-  private static func journal(of group: GroupID) -> String {
+  /// Whether a file is one that a server writes.
+  static func isServerFile(_ name: String) -> Bool {
+    let final = name.replacing(/\.(new|prepared)$/, with: "")
+    return hostFiles.contains(final) || final == OwnFormat.file || holdsHistory(final)
+  }
+
+  static func journal(of group: GroupID) -> String {
     DiskWrite.remove(CourseJournal.file).inFiles(of: group).file
   }
 
@@ -307,7 +314,7 @@ struct DataFolder {
       identity.folders.count == 1
     {
       throw refusal(
-        "already contains a single-server cluster and cannot join another: use an empty folder, or omit "
+        "already contains a single-server cluster and cannot join another: use another folder, or omit "
           + "\(optionNames.join)"
       )
     }
@@ -315,6 +322,9 @@ struct DataFolder {
       // The server has no log and has never connected to a peer, so nothing depends on its earlier options.
       record.isJoining = configuration.isJoining
       record.identity.founders = configuration.isJoining ? [] : configuration.servers
+    } else if !identity.awaitedFounders.isEmpty, !configuration.isJoining, configuration.servers != identity.founders {
+      // The founders that it has met may go on without it, and the two clusters must not share a folder number.
+      record = FolderRecord(for: configuration)
     } else if !identity.isEstablished, !identity.founders.isEmpty {
       record.isJoining = configuration.isJoining
     }

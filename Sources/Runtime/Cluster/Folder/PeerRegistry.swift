@@ -9,6 +9,8 @@ final class PeerRegistry {
   private(set) var expelled: ServerSet = []
   /// The reason each peer was last rejected. It is cleared when the peer is admitted.
   private(set) var refusals: [ServerID: String] = [:]
+  /// The number of groups of each peer that has been admitted since this process started.
+  private(set) var groupCounts: [ServerID: Int] = [:]
   /// A startup option that a peer has shown to be wrong. The server must stop, but can be restarted.
   private(set) var wrongOption: String?
   /// Whether the identity has changed since it was last sent to the peers.
@@ -19,8 +21,6 @@ final class PeerRegistry {
   /// This server's logs by group, at startup and now.
   private let initialLogs: [LogEnd]
   private var logs: [LogEnd]
-  /// The peers that have been admitted since this process started.
-  private var greeted: ServerSet = []
   /// For each group whose log has reached a new term, an index in that term that is not yet known to be committed.
   private var newTermIndexes: [GroupID: Index] = [:]
   private var identities: [ServerID: ClusterIdentity] = [:]
@@ -29,6 +29,7 @@ final class PeerRegistry {
   /// Whether it has changes that can be saved later.
   private var shouldSave = false
   private var nextSave: MonotonicInstant
+  private let start: MonotonicInstant
 
   /// Watermarks are saved at most this often.
   private static let saveInterval = Duration.seconds(1)
@@ -40,7 +41,8 @@ final class PeerRegistry {
     self.logs = logs
     initialLogs = logs
     self.isRestored = isRestored
-    nextSave = configuration.now() + Self.saveInterval
+    start = configuration.now()
+    nextSave = start + Self.saveInterval
     let configured = Set(configuration.addresses.values)
     self.record.addresses = record.addresses.filter { !configured.contains($0.value) }.merging(configuration.addresses)
     { $1 }
@@ -92,7 +94,7 @@ final class PeerRegistry {
   /// Admits the sender of a greeting, or throws the reason for rejecting it.
   ///
   /// Any process can connect to this one, including a copy with another history. Only a peer that this server `dialed`
-  /// at its known address can therefore make it stop. Any other peer with such a claim is rejected.
+  /// at its known address can therefore make it stop, unless it has no data. Any other with such a claim is rejected.
   func admit(_ greeting: Greeting, dialed: Bool) throws(Undecodable) {
     let peer = greeting.sender
     try checkReceiver(of: greeting)
@@ -107,10 +109,11 @@ final class PeerRegistry {
         of: peer, "\(peer) runs lesson \(greeting.lesson), but \(configuration.id) runs lesson \(configuration.lesson)")
     }
     if dialed { checkRestore(against: greeting) }
+    if configuration.addresses[peer] == nil { checkFounding(against: greeting) }
     try checkIdentity(peer, with: greeting.identity, mayStop: dialed)
     try compareGroups(with: greeting, mayStop: dialed)
     // Nothing is sent to a peer before its first greeting, so the watermarks in that greeting predate this process.
-    let isFirst = !greeted.contains(peer)
+    let isFirst = groupCounts[peer] == nil
     for (log, watermark) in zip(isFirst ? initialLogs : logs, greeting.watermarks) where !log.reaches(watermark) {
       let claim =
         "\(peer) recorded that \(configuration.id) had reached \(watermark), but the log ends at index "
@@ -118,7 +121,7 @@ final class PeerRegistry {
       guard dialed, isFirst else { throw refusal(of: peer, claim) }
       throw stop("its folder is out of date, possibly because an old backup was restored: \(claim)")
     }
-    greeted.insert(peer)
+    groupCounts[peer] = greeting.logs.count
     try update(peer, to: greeting.identity)
   }
 
@@ -131,8 +134,23 @@ final class PeerRegistry {
     wrongOption =
       "it was restored from a backup as a new cluster, but \(greeting.sender) at \(address) belongs to another "
       + "cluster. Restore a backup on one server only, and start the others with "
-      + "\(configuration.optionNames.join) and empty folders. To try out a backup, list only \(configuration.id) in "
+      + "\(configuration.optionNames.join) and new folders. To try out a backup, list only \(configuration.id) in "
       + "\(configuration.optionNames.servers), at an unused address"
+  }
+
+  /// Stops a new founder that an unlisted server knew with another folder. Its cluster may have grown beyond the
+  /// founders, whose volumes are all missing. A sole founder never waits, so it is stopped even after a restart.
+  /// After a minute, a stray server with an old folder is the likelier cause, and is only rejected.
+  private func checkFounding(against greeting: Greeting) {
+    let own = record.identity
+    let isNew = initialLogs.allSatisfy(\.isEmpty) || (own.founders.count == 1 && own.folders.count == 1)
+    guard isNew, !own.isEstablished || configuration.now() - start < .seconds(60), !isRestored,
+      own.founders.contains(configuration.id), greeting.identity.isEstablished,
+      let known = greeting.identity.folders[configuration.id], known != own.folders[configuration.id]
+    else { return }
+    wrongOption =
+      "it is founding a new cluster, but \(greeting.sender) recorded a different data folder for it. Mount "
+      + "its volume or correct \(configuration.optionNames.folder); to keep the new cluster, stop \(greeting.sender)"
   }
 
   /// Throws if a server without a log has a different number of groups than a server with one. Two servers with logs

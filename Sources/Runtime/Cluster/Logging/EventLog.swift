@@ -4,7 +4,7 @@ import Vocabulary
 final class EventLog {
   /// Each topic has its own limit, so that a frequent event cannot hide a rare one.
   enum Topic: Hashable {
-    case disk, leader, backlog, snapshot, slowSnapshot, failedSnapshot, diskSpace
+    case disk, leader, backlog, snapshot, slowSnapshot, failedSnapshot, space
     case connection(ServerID), connectionFailure(ServerID), catchUp(ServerID), givenUp(ServerID), transfer(ServerID)
   }
 

@@ -1,10 +1,4 @@
-#if canImport(Darwin)
-  import Darwin
-#elseif canImport(Musl)
-  import Musl
-#else
-  import Glibc
-#endif
+import Foundation
 
 /// Writes a server's log to a pipe or a file, whose reader must be unable to stop the server.
 package enum LogOutput {

@@ -28,17 +28,6 @@ extension ProcessServer {
 }
 
 extension NodeConfiguration {
-  /// A warning if other machines can reach the process and it has no password.
-  var exposureWarning: String? {
-    let exposed = [listeningAddress, redis, status].compactMap(\.self).filter {
-      (try? $0.resolved())?.isLoopback == false
-    }
-    guard password == nil, !exposed.isEmpty else { return nil }
-    return
-      "warning: \(id) is listening on \(exposed.map(\.description).joined(separator: ", ")) without a password, so "
-      + "anyone on that network can connect; use \(optionNames.password), and note that there is no TLS"
-  }
-
   /// A warning if a server's address is a wildcard, which leads each peer to its own machine.
   func wildcardWarning(for server: ServerID, at advertised: Address? = nil) -> String? {
     guard let address = advertised ?? addresses[server], address.numeric?.isWildcard == true else { return nil }

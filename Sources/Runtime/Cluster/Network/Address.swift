@@ -1,12 +1,5 @@
+import Foundation
 import Vocabulary
-
-#if canImport(Darwin)
-  import Darwin
-#elseif canImport(Musl)
-  import Musl
-#else
-  import Glibc
-#endif
 
 /// A TCP address: a host name or IP address, and a port.
 public struct Address: Hashable, Sendable {

@@ -9,6 +9,8 @@ package final class Connection {
   private(set) var isAtEOF = false
   /// Why the connection is closed, once it is.
   private(set) var closeReason = "the other end closed the connection"
+  /// The unsent bytes at which further frames are dropped. It also limits the bytes that are read in one round.
+  private(set) var maxBacklog = 1 << 26
 
   private static let readSize = 1 << 16
 
@@ -16,11 +18,10 @@ package final class Connection {
     self.socket = socket
   }
 
-  /// Keeps large buffers between frames, so that they need not grow again for each. That suits the few connections
-  /// between servers.
-  func retainBuffers() {
-    received.retainedCapacity = 1 << 23
-    output.retainedCapacity = 1 << 23
+  /// Limits the buffers of a connection between servers, and keeps them so that they need not grow for each frame.
+  func retainBuffers(upTo limit: Int) {
+    maxBacklog = limit
+    (received.retainedCapacity, output.retainedCapacity) = (limit / 8, limit / 8)
   }
 
   /// The received bytes that have not been consumed.

@@ -1,12 +1,5 @@
 import FileDisk
-
-#if canImport(Darwin)
-  import Darwin
-#elseif canImport(Musl)
-  import Musl
-#else
-  import Glibc
-#endif
+import Foundation
 
 /// A non-blocking TCP socket. It is closed when it is deallocated.
 package final class Socket: Sendable {

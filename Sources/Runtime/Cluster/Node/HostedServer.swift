@@ -1,3 +1,4 @@
+import Dispatch
 import Vocabulary
 
 /// A server together with the state that its host keeps for it: timers, queued events and pending effects.
@@ -20,6 +21,8 @@ final class HostedServer<Server: ProcessServer> {
   var pendingCommands = PendingAdminCommands()
   /// Set while the server is kept out of elections, because its folder is a copy.
   var quarantine: Quarantine?
+  /// Whether the server is kept out of elections, because it has not met all founders of its cluster.
+  var isFounding = false
   /// The reset in progress, and the survey of the peers on which it or the quarantine is waiting.
   var reset: PendingReset?
   var survey: PeerSurvey?
@@ -27,10 +30,12 @@ final class HostedServer<Server: ProcessServer> {
   private(set) var conflict: String?
   /// The commit index that the folder recorded before this start. Raft itself does not persist it.
   private let savedCommitIndex: Index
+  private let electionTimeout: ClosedRange<Duration>
   var snapshots = SnapshotState<Server>()
   var retention: LogRetention
   var backlog: ApplyBacklog
-  var storeLimit = StoreLimit()
+  var space = GroupSpace()
+  var admission = Admission()
   /// How long the election timer has been extended since the server last armed it.
   var electionDelay = Duration.zero
   /// The server's status when its latest effects had been performed. This term and this log are durable.
@@ -43,9 +48,6 @@ final class HostedServer<Server: ProcessServer> {
   /// The followers that the server, as leader, does not need for a quorum.
   private(set) var spares = SpareFollowers()
 
-  /// The bytes of commands after which the other requests wait for the next round.
-  private static var maxRequestBytes: Int { 1 << 21 }
-
   /// Hosts a newly started server with its startup effects.
   init(
     of group: GroupID, _ server: Server, _ effects: [Effect], committedThrough index: Index = .zero,
@@ -54,6 +56,7 @@ final class HostedServer<Server: ProcessServer> {
     self.group = group
     self.server = server
     savedCommitIndex = index
+    electionTimeout = settings.election.timeout
     retention = LogRetention(settings.snapshots)
     backlog = ApplyBacklog(settings.election)
     snapshots.isAutomatic = Server.compactsLog && settings.snapshots.interval != nil
@@ -69,22 +72,22 @@ final class HostedServer<Server: ProcessServer> {
     for (timer, _) in due where !effects.supersedes(timer) {
       timers[timer] = nil
       if timer == .heartbeat, let durable { spares.reconsider(after: durable.last.index) }
-      if timer == .election, let quarantine {
-        effects.add([.arm(.election, quarantine.timeout)])
+      if timer == .election, quarantine != nil || isFounding {
+        effects.add([.arm(.election, electionTimeout)])
       } else {
         effects.add(server.timerFired(timer))
       }
     }
   }
 
-  func handleMessages() {
+  func handleMessages(within credit: inout Int) {
     guard !messages.isEmpty else { return }
     defer { messages.removeAll(keepingCapacity: true) }
-    for (message, sender) in messages where quarantine?.admits(message) ?? true {
+    for (message, sender) in messages where !isFounding && quarantine?.admits(message) ?? true {
       conflict = conflict ?? contradiction(in: message, from: sender)
       guard conflict == nil else { return }
       retention.observe(message, from: sender)
-      if let step = decline(message, from: sender) {
+      if let step = decline(message, from: sender, within: &credit) {
         effects.add(step)
       } else if case .installSnapshot(let chunk) = message, !(Server.self is any HasOwnFiles.Type) {
         collect(chunk, from: sender)
@@ -115,17 +118,18 @@ final class HostedServer<Server: ProcessServer> {
 
   /// Handles queued requests until the time or size limit is reached. The rest wait for the next round, so that a few
   /// large requests cannot delay heartbeats.
-  func handleRequests() {
+  func handleRequests(upTo maxBytes: Int, previewingOn queue: DispatchQueue) {
+    if admission.hasPreviews { effects.add(admission.finishPreviews(for: &server)) }
     guard !requests.isEmpty else { return }
     let end = MonotonicInstant.now + .milliseconds(5)
     var handled = 0
     var bytes = 0
-    repeat {
+    while handled < requests.count, bytes < maxBytes, handled == 0 || .now < end {
       let (request, client) = requests[handled]
-      effects.add(storeLimit.deliver(request, from: client, to: &server))
-      if case .command(let command, _) = request.call { bytes += command.count }
+      effects.add(admission.deliver(request, from: client, to: &server, previewingOn: queue))
+      bytes += request.size
       handled += 1
-    } while handled < requests.count && bytes < Self.maxRequestBytes && .now < end
+    }
     requests.removeFirst(handled)
     guard !requests.isEmpty else { return }
     // A client makes one call at a time and retries it while waiting, so keep only its latest request.
@@ -149,6 +153,7 @@ final class HostedServer<Server: ProcessServer> {
       step.removeAll { if case .arm(.work, _) = $0 { true } else { false } }
       hasWork = step.count < count
       needsSnapshot = step.contains { if case .takeSnapshot = $0 { true } else { false } }
+      for case .apply(_, let index) in step where index.intValue.isMultiple(of: 1024) { recordStoreDigest() }
       effects.add(step)
     } while hasWork && !needsSnapshot && .now < deadline
     // Other work, such as answering queries, is no backlog.
@@ -176,18 +181,14 @@ final class HostedServer<Server: ProcessServer> {
   func markSynced() -> Status {
     precondition(effects.isEmpty, "a pending effect may be a write")
     let status = server.statusWithoutCopy()
-    if case let applied = durable?.commitIndex ?? .zero, applied < status.commitIndex {
-      let bytes = server.persistentWithoutCopy().size(after: applied, through: status.commitIndex)
-      snapshots.logBytes += bytes
-      snapshots.unmeasuredBytes += bytes
-      backlog.growth = max(0, backlog.growth - bytes)
-    }
+    space.hasChanged = true
     durable = status
     return status
   }
 
-  /// The voters and learners of the server's configuration.
-  var members: ServerSet { server.configurationWithoutCopy().members }
+  var currentConfiguration: Configuration { server.configurationWithoutCopy() }
+  /// The voters and learners of that configuration.
+  var members: ServerSet { currentConfiguration.members }
 
   /// Why the server's state machine cannot continue, or nil if it is healthy.
   var failure: String? { snapshots.installationFailure ?? server.failureWithoutCopy() }
@@ -224,9 +225,6 @@ extension ProcessServer {
 
   /// The configuration, also read without a copy.
   fileprivate mutating func configurationWithoutCopy() -> Configuration { configuration }
-
-  /// The persistent state, also read without a copy.
-  fileprivate mutating func persistentWithoutCopy() -> PersistentState { persistent }
 
   /// The state machine's failure, also read without a copy.
   fileprivate mutating func failureWithoutCopy() -> String? { stateMachineFailure }

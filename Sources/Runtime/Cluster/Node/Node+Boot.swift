@@ -19,7 +19,6 @@ extension Node {
         servers.append(
           HostedServer(of: group, server, effects, committedThrough: committed, settings: configuration.settings))
         servers[group].retention = LogRetention(configuration.groupSettings.snapshots)
-        servers[group].storeLimit.maxSize = configuration.maxStoreSize
       } catch {
         throw failure(error.description)
       }

@@ -9,10 +9,12 @@ extension Node {
     var all: [(schedule: GroupCommit.Schedule, of: GroupID)] = []
     for hosted in servers where !hosted.effects.isEmpty { all.append((hosted.takeEffects(), of: hosted.group)) }
     guard !all.isEmpty else { return }
+    let round = all.compactMap { schedule, group in schedule.write.map { (write: $0, of: group) } }
+    if !round.isEmpty { try checkFiles(round.map { $0.inFiles(of: $1).file }, inDepth: false) }
     try performDiskIO { () throws(DiskFailure) in
       for (schedule, group) in all { for effect in schedule.early { try perform(effect, of: group) } }
       network.flush()
-      try writeTogether(all.compactMap { schedule, group in schedule.write.map { (write: $0, of: group) } })
+      try writeTogether(round)
       for (schedule, group) in all { for effect in schedule.rest { try perform(effect, of: group) } }
     }
     network.flush()
@@ -22,12 +24,16 @@ extension Node {
       logUnreachableMembers(of: servers[group])
       announceLeader(of: servers[group])
     }
+    // A measurement is cheap, but too slow for every small write.
+    for case .bytes(let bytes, _, _) in round.lazy.map(\.write) { space.unmeasured += bytes.count }
+    let isShort = all.contains { servers[$0.of].admission.shortage.level > .none }
+    let precision = min(space.step, configuration.maxStoreSize, configuration.settings.snapshots.interval ?? .max) / 32
+    if isShort || space.needsCompaction || space.unmeasured + space.use.unapplied >= precision { enforceBudget() }
   }
 
   /// Tells the clients of a new leader, so that they resend their waiting calls without a timeout.
   private func announceLeader(of hosted: HostedServer<Server>) {
     guard let notice = hosted.takeNewLeader(as: configuration.id) else { return }
-    hosted.storeLimit.invalidate()
     clients.receive(notice, in: hosted.group)
     network.broadcast(notice.frame(in: hosted.group))
   }

@@ -12,10 +12,11 @@ extension Node {
   package func withServer<Result>(_ body: (inout Server) -> Result) -> Result { body(&servers[0].server) }
 
   /// Appends a command to a group's log if the local server is the leader of `term`. The next `turn` writes and
-  /// replicates the entry.
+  /// replicates the entry. The proposal is refused while the server is far beyond its limits on space.
   ///
   /// - Precondition: the process hosts the group.
   public func propose(_ command: [UInt8], expecting term: Term, inGroup group: Int = 0) -> Proposal {
+    guard servers[group].admission.shortage.level < .overfull else { return .refused(leader: nil) }
     let (answer, effects) = servers[group].server.propose(command, expecting: term)
     servers[group].effects.add(effects)
     return answer

@@ -14,14 +14,6 @@ import Dispatch
 import FileDisk
 import Vocabulary
 
-#if canImport(Darwin)
-  import Darwin
-#elseif canImport(Musl)
-  import Musl
-#else
-  import Glibc
-#endif
-
 /// Runs Raft servers in a process, with a real disk, a real clock and TCP connections.
 ///
 /// `Node` is a host as specified in `Notes/reference/host.md`. Create one from a `NodeConfiguration` and call `turn` in
@@ -37,6 +29,9 @@ public final class Node<Server: ProcessServer> {
   var servers: [HostedServer<Server>] = []
   var disk: FileDisk
   var sharedJournal = SharedJournal()
+  var space: SpaceBudget
+  /// Whether the logs must not grow until a snapshot has freed some space.
+  var isWaitingForSpace = false
   let registry: PeerRegistry
   let network: NodeNetwork
   let clients: RedisClients
@@ -44,6 +39,8 @@ public final class Node<Server: ProcessServer> {
   private var sockets = WatchedSockets()
   private var statusServer: StatusServer?
   var runtimeSettings: RuntimeSettings
+  /// The founders that the process was last logged to be waiting for.
+  private var awaitedFounders: ServerSet = []
   /// The servers that the quarantine was last logged to be waiting for, or nil if no group is in quarantine.
   var quarantineAwaits: ServerSet?
   /// The members whose missing address has been logged.
@@ -56,7 +53,7 @@ public final class Node<Server: ProcessServer> {
   var checkedAddresses: ServerSet = []
   /// The followers that have been logged as preventing leases.
   var leaseBlockers: ServerSet = []
-  private var nextMonitoring: MonotonicInstant?
+  private var nextMonitoring, nextAudit: MonotonicInstant?
   var random = FastRandom()
   var snapshotThrottle: SnapshotThrottle
   /// The serial queue that takes and installs snapshots.
@@ -80,6 +77,7 @@ public final class Node<Server: ProcessServer> {
       throw ClusterFailure("\(Server.self) saves nothing, so a restart would lose its data; wrap it in `Durable`")
     }
     let configuration = configuration.running(Server.self)
+    try configuration.checkExposure()
     self.configuration = configuration
     LogOutput.ignoreClosedPipesOnce
     self.log = EventLog(now: configuration.now, write: log)
@@ -103,18 +101,23 @@ public final class Node<Server: ProcessServer> {
         + "\(folder.isNew ? "a new" : "its existing") folder"
     )
     for line in servers.startupLines(inNewFolder: folder.isNew) { log("\(configuration.id) \(line)") }
+    let memoryLimit = configuration.usableMemory
+    space = SpaceBudget(memoryLimit: memoryLimit)
+    let clientMemory = ClientMemory(limit: min(1 << 28, memoryLimit / 8))
     clientIDs = ClientIDAllocator(at: configuration.id, startedAt: systemNanoseconds())
-    network = try NodeNetwork(configuration, registry, takesBatches: Server.self is any TakesBatches.Type, log: log)
-    clients = try RedisClients(configuration, hasKeys: Server.self is any HasKeySpace.Type)
+    network = try NodeNetwork(
+      configuration, registry, takesBatches: Server.self is any TakesBatches.Type, memory: clientMemory, log: log)
+    clients = try RedisClients(configuration, hasKeys: Server.self is any HasKeySpace.Type, memory: clientMemory)
     if let address = configuration.status { statusServer = try StatusServer(at: address, groups: servers.indices) }
     // An unfinished snapshot may have filled the disk.
     for group in servers.indices { PreparedJournal(of: group, on: disk).remove() }
     try performDiskIO { () throws(DiskFailure) in try folder.prepare(registry.record, on: &disk) }
     clients.hasLeader = { [unowned self] in hasLeader(in: $0) }
     log("\(configuration.id) is listening on \(configuration.ports)")
-    if let warning = configuration.exposureWarning { log(warning) }
     if let warning = configuration.wildcardWarning(for: configuration.id) { log(warning) }
     if folder.isCopy { beginQuarantine() }
+    awaitFounders()
+    updateExpansion()
     network.connect(at: configuration.now())
     try drain()
   }
@@ -137,7 +140,9 @@ public final class Node<Server: ProcessServer> {
     statusServer?.watch(&sockets)
     let hasWork =
       clients.hasWork || statusServer?.hasWork == true
-      || servers.contains { $0.hasWork || !$0.requests.isEmpty || !$0.effects.isEmpty }
+      || servers.contains {
+        $0.hasWork || !$0.effects.isEmpty || (!$0.requests.isEmpty && requestAllowance(of: $0) > 0)
+      }
     sockets.wait(atMost: hasWork ? .zero : min(limit, deadline.map { now.duration(to: $0) } ?? limit))
     do { try handleEvents() } catch {
       log.flush(all: true)
@@ -158,33 +163,52 @@ public final class Node<Server: ProcessServer> {
       hosted.fireTimers(at: arrival)
     }
     clients.fireTimers(at: arrival, connected: network.connected.union([configuration.id]))
-    monitor(at: arrival)
+    try monitor(at: arrival)
     try drain()
     statusServer?.receive(sockets, describing: (status, hasLeader))
   }
 
   /// Runs the periodic checks, at most once per heartbeat interval.
-  private func monitor(at now: MonotonicInstant) {
+  private func monitor(at now: MonotonicInstant) throws(ClusterFailure) {
     guard nextMonitoring ?? now <= now else { return }
     nextMonitoring = now + configuration.settings.election.heartbeatInterval
     for hosted in servers {
       monitorFollowers(of: hosted, at: now)
       monitorBacklog(of: hosted, at: now)
       logSlowSnapshot(of: hosted, at: now)
+      while let digest = hosted.snapshots.storeDigests.popLast() { compare(digest, of: hosted) }
     }
-    enforceLogBudget()
+    enforceBudget(renewingReports: true)
     logConnectionProblems()
     log.flush()
+    guard nextAudit ?? now <= now else { return }
+    nextAudit = now + .seconds(1)
+    try checkAllFiles()
+    for hosted in servers { hosted.recordStoreDigest() }
   }
 
   private func receiveFromServers() throws(ClusterFailure) {
     let wasJoining = registry.record.isJoining
+    clients.memory.requests = servers.reduce(0) { $1.requests.reduce($0) { $0 + $1.0.size } }
     network.receive(sockets, using: &clientIDs, deliver: dispatch)
     if registry.record.reasonToStop == nil { advanceRecovery() }
     // These steps may have changed the record, which must be durable before any of their effects is performed.
     try saveRecord()
     try stopIfRequired()
     if registry.record.isJoining, !wasJoining { try restartAsJoining() }
+    awaitFounders()
+  }
+
+  /// Keeps the servers out of elections until all founders have met, and logs which are missing.
+  private func awaitFounders() {
+    let awaited = registry.record.isJoining ? [] : registry.record.identity.awaitedFounders
+    guard awaited != awaitedFounders else { return }
+    awaitedFounders = awaited
+    for hosted in servers { hosted.isFounding = !awaited.isEmpty }
+    guard !awaited.isEmpty else { return }
+    log(
+      "\(configuration.id) has no data, and is waiting for \(awaited) to found a new cluster. If the cluster already "
+        + "exists, mount this server's volume or correct \(configuration.optionNames.folder)")
   }
 
   private func stopIfRequired() throws(ClusterFailure) {
@@ -250,7 +274,7 @@ public final class Node<Server: ProcessServer> {
 
   /// The status of each group in a range.
   func status(of groups: Range<GroupID>) -> [NodeStatus] {
-    let process = NodeStatus.process(network, clients, registry)
+    let process = NodeStatus.process(of: self)
     let settings = runtimeSettings.fields(with: configuration.settings)
     return servers[groups].map { NodeStatus($0, of: configuration, process: process, settings: settings) }
   }
@@ -262,7 +286,7 @@ public final class Node<Server: ProcessServer> {
   private var deadline: MonotonicInstant? {
     let timers = servers.reduce(nil) { earlier(earlier($0, $1.timers.values.min()), $1.survey?.nextPoll) }
     let chunk = snapshotThrottle.deadline(bytesPerSecond: runtimeSettings.snapshotRate)
-    let isPolling = servers.contains { $0.snapshots.job != nil }
+    let isPolling = isWaitingForSpace || servers.contains { $0.snapshots.job != nil || $0.admission.hasPreviews }
     let poll = isPolling ? configuration.now() + Self.pollInterval : nil
     return [network.deadline, clients.deadline, registry.deadline, chunk, poll].reduce(timers, earlier)
   }
@@ -273,15 +297,19 @@ public final class Node<Server: ProcessServer> {
       guard has(group) else { return }
       registry.observe(message, in: group, from: sender)
       if case .appendEntriesReply = message { checkLeases(of: servers[group], against: sender) }
+      if case .installSnapshot(let chunk) = message { checkSize(of: chunk, for: servers[group], from: sender) }
       servers[group].messages.append((message, from: sender))
     case .request(let request, let group, let client):
-      if has(group) { servers[group].requests.append((request, from: client)) }
+      if has(group), clients.memory.admits(request) { servers[group].requests.append((request, from: client)) }
     case .response(let response, let client): clients.receive(response, from: sender, to: client)
     case .adminCommand(let arguments, let group, let client):
       guard has(group) else { return }
       switch Notice(frame, in: group) {
       case .digest(let digest)?: receive(digest, for: servers[group], from: sender)
       case .busy?: servers[group].backlog.markBusy(sender, at: configuration.now())
+      case .space(let level, let data)?:
+        let report = (level, data, configuration.now() + configuration.settings.election.timeout.upperBound)
+        if servers[group].space.reports.updateValue(report, forKey: sender)?.level != level { enforceBudget() }
       default: if let command = AdminCommand(arguments) { execute(command, in: group, from: client) }
       }
     case .adminResult(let outcome, let client):
@@ -301,7 +329,7 @@ public final class Node<Server: ProcessServer> {
     let end = MonotonicInstant.now + Self.maxRoundDuration
     repeat {
       applyBackpressure()
-      for hosted in servers { hosted.handleMessages() }
+      for hosted in servers { hosted.handleMessages(within: &space.credit) }
       if .now >= end { fireHeartbeats() }
       try performEffects()
       try runDeferredWork()
@@ -309,7 +337,9 @@ public final class Node<Server: ProcessServer> {
       dispatchClientRequests()
       if network.isCheckingRestore { for hosted in servers { hosted.requests = [] } }
       try saveRecord()
-      if !isWaitingForSpace { for hosted in servers { hosted.handleRequests() } }
+      for hosted in servers where !hosted.requests.isEmpty || hosted.admission.hasPreviews {
+        hosted.handleRequests(upTo: requestAllowance(of: hosted), previewingOn: snapshotQueue)
+      }
       if .now >= end { fireHeartbeats() }
       try performEffects()
     } while (clients.hasWork && .now < end) || servers.contains { !$0.effects.isEmpty }

@@ -1,4 +1,5 @@
 import FileDisk
+import Foundation
 import Vocabulary
 
 /// The startup configuration of a `Node`.
@@ -26,6 +27,8 @@ public struct NodeConfiguration: Sendable {
   public var lesson = 8
   /// The password required of peers and clients, or nil if anyone may connect. There is no TLS.
   public var password: Password?
+  /// Whether a server without a password may listen on an address other than loopback.
+  public var allowsUnauthenticated = false
   /// How long a leader may delay entries for followers that it does not need for a quorum: 0 to 10 ms. This helps only
   /// if the servers share a disk.
   public var spareDelay = Duration.zero
@@ -38,10 +41,15 @@ public struct NodeConfiguration: Sendable {
   package var service = ServiceKind.keyValue
   /// The storage format of a student's journal or service in open form; nil for the course's format.
   package var ownFormat: OwnFormat?
+  /// Whether an administrator can slow down the disk with the setting `sync_delay`, as a trial does.
+  package var hasTestHooks = false
   /// The system calls for disk access. Tests replace them to inject failures.
   package var calls = SystemCalls.posix
-  /// The size at which a group's key-value store is full. Tests lower it.
-  package var maxStoreSize = StoreLimit.defaultSize
+  /// The size at which a group is full: 3.5 GiB. The rest of `Compaction.maxSnapshotSize` is for the sessions, and for
+  /// commands that are not yet applied. Tests lower it.
+  package var maxStoreSize = 7 << 29
+  /// The memory that the process may use, or nil to ask the system. Tests set it.
+  package var memoryLimit: Int?
   /// The clock. Tests replace it.
   package var now: @Sendable () -> MonotonicInstant = { MonotonicInstant.now }
   /// The settings of the server and its clients.
@@ -51,7 +59,7 @@ public struct NodeConfiguration: Sendable {
   ///
   /// - Throws: `ClusterFailure` if `addresses` does not contain `id`.
   public init(
-    _ id: ServerID, of cluster: String, at addresses: [ServerID: Address], redis: Address?, folder: String,
+    _ id: ServerID, of cluster: String, at addresses: [ServerID: Address], redis: Address? = nil, folder: String,
     settings: Settings = NodeConfiguration.settings
   ) throws(ClusterFailure) {
     guard addresses[id] != nil else { throw ClusterFailure("the server list has no address for \(id): add one") }
@@ -70,8 +78,26 @@ public struct NodeConfiguration: Sendable {
     return configuration
   }
 
+  /// Throws if other machines could reach the process without a password, unless that is allowed.
+  func checkExposure() throws(ClusterFailure) {
+    guard password == nil, !allowsUnauthenticated else { return }
+    for case let address? in [listeningAddress, redis, status]
+    where (try? address.allResolved())?.allSatisfy(\.isLoopback) == false {
+      throw ClusterFailure(
+        "\(id) cannot listen on \(address) without a password, because anyone on that network could connect. Give "
+          + "every server the same \(optionNames.password), or use \(optionNames.unauthenticated) on a trusted network")
+    }
+  }
+
   /// The address on which the server listens for peers.
   var listeningAddress: Address? { listen ?? addresses[id] }
+
+  /// The memory that the process may use. Servers with the same host share the machine's.
+  var usableMemory: Int {
+    let neighbors = addresses.values.count { $0.host == addresses[id]?.host }
+    return memoryLimit
+      ?? ResourceUsage.memoryLimits().reduce(Int(ProcessInfo.processInfo.physicalMemory) / neighbors, min)
+  }
 
   /// The servers that have an address.
   var servers: ServerSet { ServerSet(addresses.keys.sorted()) }

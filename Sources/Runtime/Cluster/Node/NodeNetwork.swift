@@ -13,6 +13,7 @@ final class NodeNetwork {
     var handshake: Handshake
     /// The process at the other end, once it has been admitted.
     var sender: Sender?
+    var lastInput: MonotonicInstant?
     var nextAcknowledgment: MonotonicInstant?
 
     /// Tells an admitted sender that its bytes are arriving (see `Peer`). A server may stall for an election timeout.
@@ -21,6 +22,8 @@ final class NodeNetwork {
       nextAcknowledgment = now + Peer.probeInterval / 2
       Notice.alive(tolerance: Int(election.timeout.upperBound.components.seconds)).frame().send(on: connection)
     }
+
+    var isServer: Bool { if case .server? = sender { true } else { false } }
 
     var maxFrameLength: Int {
       switch sender {
@@ -49,6 +52,7 @@ final class NodeNetwork {
   private let log: (String) -> Void
   /// Whether the state machine's commands are batches.
   private let takesBatches: Bool
+  private let memory: ClientMemory
   let listener: Socket
   private(set) var peers: [ServerID: Peer] = [:]
   private var inbound: [InboundConnection] = []
@@ -76,9 +80,11 @@ final class NodeNetwork {
   /// Starts listening on the server port.
   init(
     _ configuration: NodeConfiguration, _ registry: PeerRegistry, takesBatches: Bool = true,
+    memory: ClientMemory = ClientMemory(),
     log: @escaping (String) -> Void
   ) throws(ClusterFailure) {
     self.takesBatches = takesBatches
+    self.memory = memory
     self.configuration = configuration
     self.registry = registry
     self.log = log
@@ -177,7 +183,7 @@ final class NodeNetwork {
   func reply(_ frame: PeerFrame, to client: ClientID) -> Bool {
     guard let connection = clients[client] else { return false }
     announceIdentity()
-    if connection.backlog < Self.maxBacklog { frame.send(on: connection) }
+    if connection.backlog < Self.maxBacklog { memory.track(connection) { frame.send(on: connection) } }
     return true
   }
 
@@ -202,9 +208,13 @@ final class NodeNetwork {
     let now = configuration.now()
     for (id, peer) in peers { receiveReplies(of: peer, id, sockets, at: now, deliver) }
     var discovered: [ServerAddress] = []
+    memory.swift = inbound.reduce(0) { $0 + ($1.isServer ? 0 : $1.connection.memory) }
     for index in inbound.indices where sockets.isReadable(inbound[index].connection.socket) {
       let connection = inbound[index].connection
-      connection.receive(limit: 2 * inbound[index].maxFrameLength)
+      let limit = min(2 * inbound[index].maxFrameLength, connection.input.count + connection.maxBacklog)
+      let receive = { connection.receive(limit: limit) }
+      if inbound[index].isServer { receive() } else { memory.track(connection, receive) }
+      inbound[index].lastInput = now
       do throws(Undecodable) {
         try readFrames(at: index, &discovered, &clientIDs, deliver)
         inbound[index].acknowledgeInput(at: now, configuration.settings.election)
@@ -215,6 +225,9 @@ final class NodeNetwork {
         connection.flush()
         connection.close()
       }
+    }
+    for entry in inbound where !entry.isServer && now - (entry.lastInput ?? now) >= .seconds(1) {
+      if !entry.connection.input.isEmpty { memory.track(entry.connection, upTo: memory.limit.soft) {} }
     }
     pruneConnections(at: now)
     if sockets.isReadable(listener) { accept(at: now) }
@@ -257,7 +270,7 @@ final class NodeNetwork {
     }
     if peer.hasAnswered, !hadAnswered {
       rejecting.remove(id)
-      peer.watched?.connection.retainBuffers()
+      peer.watched?.connection.retainBuffers(upTo: memory.limit.soft)
       for frame in [.identity(registry.record.identity), addressesFrame] { peer.send(frame) }
     } else if peer.wasRejected, rejecting.insert(id).inserted {
       log(
@@ -368,7 +381,7 @@ final class NodeNetwork {
     inbound[index].sender = .server(sender)
     servers[sender] = connection
     peers[sender]?.skipBackoff()
-    connection.retainBuffers()
+    connection.retainBuffers(upTo: memory.limit.soft)
     connection.socket.setUserTimeout(to: Peer.maxSilence)
   }
 
@@ -380,14 +393,5 @@ final class NodeNetwork {
     clients[clientID] = inbound[index].connection
     introduceSelf(to: inbound[index].connection)
     inbound[index].connection.send(addressesFrame.bytes)
-  }
-}
-
-extension Request {
-  /// Whether the request contains at most one `Batch` item. A longer batch could demand unbounded work.
-  var hasOneCommand: Bool {
-    guard case .command(let batch, _) = call else { return true }
-    var reader = ByteReader(batch[...])
-    return (try? reader.number() as UInt32).map { Int($0) + 4 == batch.count } ?? false
   }
 }

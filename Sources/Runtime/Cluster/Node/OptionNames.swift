@@ -13,6 +13,7 @@ struct OptionNames {
   var join: String { option("--join", "isJoining") }
   var trust: String { option("--trust-folder", "trustsFolder") }
   var password: String { option("--password-file", "password") }
+  var unauthenticated: String { option("--allow-unauthenticated", "allowsUnauthenticated") }
 
   func groups(_ count: Int) -> String { option("--groups \(count)", "groups = \(count)") }
   func lesson(_ number: Int) -> String { option("--lesson \(number)", "lesson = \(number)") }
@@ -26,8 +27,9 @@ struct OptionNames {
     let remove =
       service == .typed ? "call `changeMembership(.remove(\(server.number)))`" : "run `raft remove \(server.number)`"
     let add = service == .typed ? "`changeMembership(.add(id))`" : "`raft add`"
-    return "To replace \(server), \(remove), start a new server with \(join), an unused \(id) and an empty folder, and "
-      + "add it with \(add) (see Notes/guides/operations.md)"
+    return "If the data of \(server) still exists, mount its volume or correct \(folder). Otherwise, keep what is left "
+      + "and replace \(server): \(remove), start a server with \(join), an unused \(id) and a new folder, and add it "
+      + "with \(add) (see Notes/guides/operations.md)"
   }
 }
 

@@ -16,3 +16,20 @@ extension PersistentState {
     return size
   }
 }
+
+/// The size of a growing log, of which only the new entries are counted again.
+struct LogSize {
+  private var known = (bytes: 0, base: Index.zero, through: LogPosition.origin)
+
+  /// Returns the size of the entries through `end`.
+  mutating func update(_ log: PersistentState, through end: Index) -> Int {
+    if known.base != log.base.index || known.through.index > end
+      || log.position(at: known.through.index) != known.through
+    {
+      known = (0, log.base.index, log.base)
+    }
+    known.bytes += log.size(after: known.through.index, through: end)
+    known.through = log.position(at: end) ?? known.through
+    return known.bytes
+  }
+}

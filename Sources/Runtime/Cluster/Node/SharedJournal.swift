@@ -21,6 +21,8 @@ struct SharedJournal {
   /// The writes since the last checkpoint. Each is stored in the file as a log entry.
   private var writes: [DiskWrite] = []
 
+  var length: Int { journal.length }
+
   /// Returns the writes that an earlier process left in the shared journal.
   static func writes(in files: [String: [UInt8]], of folder: String) throws(DiskFailure) -> [DiskWrite] {
     guard let bytes = files[file] else { return [] }

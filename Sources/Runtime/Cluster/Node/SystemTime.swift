@@ -1,10 +1,4 @@
-#if canImport(Darwin)
-  import Darwin
-#elseif canImport(Musl)
-  import Musl
-#else
-  import Glibc
-#endif
+import Foundation
 
 /// Blocks the calling thread.
 func sleep(for duration: Duration) { usleep(useconds_t(clamping: duration.nanoseconds / 1000)) }

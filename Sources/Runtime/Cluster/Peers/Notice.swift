@@ -9,10 +9,12 @@ package enum Notice: Equatable {
   case server(ServerIntroduction)
   /// To a client: who leads this term.
   case leader(ServerID, Term)
-  /// To a peer: the checksum of the sender's latest snapshot.
+  /// To a peer: the checksum of the sender's state.
   case digest(StateDigest)
   /// To a peer: the sender has a long `ApplyBacklog`.
   case busy
+  /// To a peer: what the sender refuses for lack of space, and how much memory its data takes.
+  case space(Shortage, data: Int)
   /// In both directions of any connection: it works. A server says how many probes it may miss (see `Peer`).
   case alive(tolerance: Int)
   /// To a peer that has connected: the sender's minimum election timeout, on which that peer's leases depend.
@@ -25,6 +27,7 @@ package enum Notice: Equatable {
       case .leader(let id, let term): ["LEADER", "\(id.number)", "\(term.number)"]
       case .digest(let digest): ["DIGEST", "\(digest.position)", "\(digest.checksum)"]
       case .busy: ["BUSY"]
+      case .space(let shortage, let data): ["SPACE", "\(shortage.rawValue)", "\(data)"]
       case .alive(let tolerance): ["ALIVE", "\(tolerance)"]
       case .electionTimeout(let timeout): ["TIMEOUT", "\(timeout.nanoseconds)"]
       }
@@ -47,6 +50,9 @@ package enum Notice: Equatable {
       guard let position = Int(arguments[1]), let checksum = UInt32(arguments[2]) else { return nil }
       self = .digest(StateDigest(position: position, checksum: checksum))
     case ("BUSY", 1): self = .busy
+    case ("SPACE", 3):
+      guard let shortage = Int(arguments[1]).flatMap(Shortage.init), let data = Int(arguments[2]) else { return nil }
+      self = .space(shortage, data: data)
     case ("ALIVE", 2):
       guard let tolerance = Int(arguments[1]) else { return nil }
       self = .alive(tolerance: tolerance)

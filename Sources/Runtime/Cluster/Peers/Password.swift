@@ -1,12 +1,5 @@
 import Digest
-
-#if canImport(Darwin)
-  import Darwin
-#elseif canImport(Musl)
-  import Musl
-#else
-  import Glibc
-#endif
+import Foundation
 
 /// The secret that the servers and clients of a cluster share.
 public struct Password: Sendable {

@@ -61,8 +61,6 @@ extension PeerFrame {
   /// The maximum payload length of a client's frames.
   static let maxRequestLength = 1 << 22
   private static let headerLength = 12
-  /// The backlog at which further frames are dropped.
-  private static let maxBacklogBytes = 1 << 26
 
   /// The frame's bytes.
   package var bytes: [UInt8] {
@@ -112,7 +110,7 @@ extension PeerFrame {
 
   /// Queues the frame, or drops it if the connection's backlog is full.
   func send(on connection: Connection) {
-    if connection.backlog < Self.maxBacklogBytes { connection.send { Self.frame(into: &$0, encode) } }
+    if connection.backlog < connection.maxBacklog { connection.send { Self.frame(into: &$0, encode) } }
   }
 
   /// Removes and returns the next frame, or returns nil if it is incomplete.

@@ -30,6 +30,22 @@ package struct Backup {
     } catch {
       throw ClusterFailure(error.description)
     }
+    guard !trusting, let group = states.indices.first(where: isMissing) else { return }
+    throw ClusterFailure(
+      "\(folder) is not a complete backup: \(server) is not a member of group \(group), whose data is missing or out "
+        + "of date. Use a member's folder; if there is none, `raft restore --trust-folder` restores what remains")
+  }
+
+  /// The latest configuration in a group's log.
+  private func configuration(of group: GroupID) -> Configuration {
+    for case .configuration(let latest) in states[group].entries.reversed().lazy.map(\.content) { return latest }
+    return states[group].snapshot?.metadata.configuration ?? record.initialConfiguration
+  }
+
+  /// Whether the server never received a group's log, or has left that group but not the others.
+  private func isMissing(_ group: GroupID) -> Bool {
+    !configuration(of: group).members.contains(server)
+      && (states[group].last == .origin || states.indices.contains { configuration(of: $0).members.contains(server) })
   }
 
   /// The options with which the folder's server ran, as far as the folder records them.
@@ -62,7 +78,10 @@ package struct Backup {
   package var summary: [String] {
     states.enumerated().map { group, state in
       let snapshot = state.snapshot.map { "a snapshot through index \($0.last.index)" } ?? "no snapshot"
+      let members = configuration(of: group)
       return "group \(group): last index \(state.last.index) in term \(state.last.term), \(snapshot)"
+        + (members == configuration(of: 0) ? "" : "; its members \(members) differ from those of group 0")
+        + (isMissing(group) ? "; its data is missing or out of date" : "")
     }
   }
 
@@ -97,6 +116,7 @@ package struct Backup {
     do throws(DiskFailure) {
       var disk = try FileDisk(folder: folder)
       guard try disk.files().isEmpty else { throw DiskFailure("\(folder) is not empty: choose a new folder") }
+      try disk.makePrivate(DataFolder.isServerFile)
       for (group, state) in states.enumerated() {
         let write = try CourseJournal.write(of: state.belonging(to: Configuration(voters: [id])))
         try disk.perform((write ?? .bytes([], of: CourseJournal.file, at: 0)).inFiles(of: group))

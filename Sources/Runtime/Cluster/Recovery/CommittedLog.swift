@@ -58,7 +58,7 @@ extension PersistentState {
   }
 
   /// The position at an index, or nil if the index is before the base or after the last entry.
-  fileprivate func position(at index: Index) -> LogPosition? {
+  func position(at index: Index) -> LogPosition? {
     guard index >= base.index, index <= last.index else { return nil }
     let term = index == base.index ? base.term : entries[base.index.distance(to: index) - 1].term
     return LogPosition(term: term, index: index)

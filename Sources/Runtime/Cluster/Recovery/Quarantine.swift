@@ -10,14 +10,9 @@ struct Quarantine {
   private(set) var floor: LogPosition?
   /// The voters that have yet to report or, once there is a floor, the peer with whose log the server must catch up.
   private(set) var awaited: ServerSet = []
-  /// The election timeout. During quarantine, an expired election timer is restarted without an election.
-  let timeout: ClosedRange<Duration>
   private let method: MembershipSettings.Method
 
-  init(_ settings: Settings) {
-    timeout = settings.election.timeout
-    method = settings.membership.method
-  }
+  init(_ settings: Settings) { method = settings.membership.method }
 
   /// Whether the server may handle a message.
   func admits(_ message: Message) -> Bool {

@@ -34,7 +34,9 @@ struct Reset {
     }
     let ahead = others.compactMap { id in reports[id].map { (id: id, report: $0) } }
       .filter { !log.hasCommittedEntries(ofLogEndingAt: $0.report.last) }
-    guard let newest = ahead.max(by: { $0.report.last < $1.report.last }) else { return nil }
+    guard let newest = ahead.max(by: { $0.report.last < $1.report.last }) else {
+      return log.last == .origin ? "\(server) has no log, so the reset would create an empty database" : nil
+    }
     if newest.report.last > log.last {
       return
         "the log of \(newest.id) ends at \(newest.report.last.longDescription), but that of \(server) at "

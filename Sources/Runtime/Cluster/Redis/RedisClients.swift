@@ -22,17 +22,12 @@ final class RedisClients {
   /// The clients whose sockets the event loop polls. The others are idle.
   private var active: [ClientID: Client] = [:]
   private let idle: IdleSockets?
-  /// Whether commands that add data are refused. They are refused here, because the leader's refusal takes a log entry.
-  var isDiskFull = false
   var hasLeader: (GroupID) -> Bool = { _ in true }
   /// The number of connections closed because of a protocol error.
   private(set) var refusals = 0
-  /// The number of connections closed to enforce the memory limit.
-  private(set) var evictions = 0
   /// The clients waiting for a turn.
   private var queue: [Client] = []
-  /// The total memory of all clients.
-  private var memory = 0
+  let memory: ClientMemory
   /// The time of the next check for stalled clients.
   private var nextMemoryCheck = MonotonicInstant.now
   /// The batchers of each group. Reads bypass the log, so they are batched separately and do not wait for writes.
@@ -53,11 +48,12 @@ final class RedisClients {
   private static let connectionsPerRound = 256
   /// A client that has sent nothing for this long is idle, and its next command is not part of the same pipeline.
   private static let idleTime = Duration.milliseconds(50)
-  /// Above the soft limit, clients that have stalled for a second are closed; above the hard limit, any are.
-  private static let memoryLimit = (soft: 1 << 26, hard: 1 << 28)
 
   /// Starts listening if there is a Redis address. Unless the state machine `hasKeys`, data commands are refused.
-  init(_ configuration: NodeConfiguration, hasKeys: Bool = true) throws(ClusterFailure) {
+  init(_ configuration: NodeConfiguration, hasKeys: Bool = true, memory: ClientMemory = ClientMemory())
+    throws(ClusterFailure)
+  {
+    self.memory = memory
     password = configuration.password
     self.hasKeys = hasKeys
     reads = (0..<configuration.groups).map {
@@ -84,7 +80,7 @@ final class RedisClients {
   }
 
   /// Whether there is enough memory in use for a client to be blocked.
-  private var needsMemoryCheck: Bool { memory >= 2 * RedisSession.maxBuffer }
+  private var needsMemoryCheck: Bool { memory.redis >= 2 * RedisSession.maxBuffer }
 
   func watch(_ sockets: inout WatchedSockets, atMost maxClients: Int) {
     if let listener { sockets.add(listener, toRead: count < maxClients || oldestUnauthenticated != nil) }
@@ -114,8 +110,8 @@ final class RedisClients {
   func takeRequests(using clientIDs: inout ClientIDAllocator) -> [StoreRequest] {
     var requests: [StoreRequest] = []
     for group in reads.indices {
-      reads[group].takeRequests(into: &requests, using: &clientIDs, isDiskFull: false)
-      writes[group].takeRequests(into: &requests, using: &clientIDs, isDiskFull: isDiskFull)
+      reads[group].takeRequests(into: &requests, using: &clientIDs)
+      writes[group].takeRequests(into: &requests, using: &clientIDs)
     }
     return requests
   }
@@ -170,9 +166,9 @@ final class RedisClients {
     }
     guard session.connection.isOpen else { return remove(client) }
     if session.wantsTurn { enqueue(client) }
-    memory += session.memory - client.memory
+    memory.redis += session.memory - client.memory
     client.memory = session.memory
-    if memory > Self.memoryLimit.hard { evict(downTo: Self.memoryLimit.hard) { _ in true } }
+    if memory.total > memory.limit.hard { evict(downTo: memory.limit.hard) { _ in true } }
   }
 
   private func remove(_ client: Client) {
@@ -183,14 +179,14 @@ final class RedisClients {
     session.connection.close()
     if session.isInvalid { refusals += 1 }
     if session.isWaiting { for batchers in [reads, writes] { batchers[session.group].cancelWork(of: session.id) } }
-    memory -= client.memory
+    memory.redis -= client.memory
   }
 
   /// Closes the largest candidates until the total memory is within `limit`.
   private func evict(downTo limit: Int, among isCandidate: (RedisSession) -> Bool) {
     let candidates = clients.values.filter { isCandidate($0.session) }.sorted { $0.memory > $1.memory }
-    for client in candidates where memory > limit && client.memory > 1 << 14 {
-      evictions += 1
+    for client in candidates where memory.total > limit && client.memory > ClientMemory.negligible {
+      memory.evictions += 1
       remove(client)
     }
   }
@@ -255,7 +251,7 @@ final class RedisClients {
     }
     guard needsMemoryCheck, nextMemoryCheck <= now else { return }
     nextMemoryCheck = now + .milliseconds(100)
-    evict(downTo: Self.memoryLimit.soft) { !$0.isWaiting && now - $0.lastProgress >= .seconds(1) }
+    evict(downTo: memory.limit.soft) { !$0.isWaiting && now - $0.lastProgress >= .seconds(1) }
     evict(downTo: 0) { $0.isBlocked && now - $0.lastProgress >= .seconds(30) }
   }
 

@@ -31,6 +31,7 @@ final class RedisSession {
   var isReadable = false
 
   private let groups: Int
+  private var hasSelectedGroup = false
   private let password: Password?
   /// Whether the state machine is the built-in store. Any other would misread the store's commands.
   private let hasKeys: Bool
@@ -126,7 +127,8 @@ final class RedisSession {
     case (.done(let result), _):
       connection.send { bytes in result.replies.withUnsafeBufferPointer { bytes += $0 } }
       commands.removeFirst(min(result.executed, commands.count))
-    case (.refused(let reason), _): fail(pending, with: "ERR \(reason)")
+    case (.refused(let reason), _):
+      fail(pending, with: "\(reason.hasPrefix(Admission.prefix) ? "OOM" : "ERR") \(reason)")
     case (.unknown, _): fail(pending, with: "UNKNOWN \(StoreFailure.unknown)")
     }
     commandBytes = commands.reduce(0) { $0 + $1.size }
@@ -272,6 +274,8 @@ final class RedisSession {
     case .parameters(let names): reply(parameters(names))
     case .getName: reply(.bulk(name))
     case .select(let group): reply(select(group))
+    case .admin(let adminCommand, _) where adminCommand.changesMembers && groups > 1 && !hasSelectedGroup:
+      reply(.error("ERR the server has \(groups) groups: use the raft program to change all, or first SELECT one"))
     case .admin(let adminCommand, let isInfo):
       self.adminCommand = adminCommand
       pending = .admin(isInfo: isInfo)
@@ -301,6 +305,7 @@ final class RedisSession {
     }
     if group != self.group { transaction.changeGroup() }
     self.group = group
+    hasSelectedGroup = true
     return .ok
   }
 

@@ -66,10 +66,12 @@ final class BackgroundSnapshot<Server: ProcessServer>: Sendable {
     // An outdated snapshot changes nothing, but shows whether a real one would be wasted.
     if server.compact(through: server.base.index, []).0 == .postponed { return .postponed }
     let checked: CheckedSnapshot?
-    do { checked = try (server as? any ChecksSnapshots)?.checkedSnapshot() } catch {
+    do { checked = try server.layer((any ChecksSnapshots).self)?.checkedSnapshot() } catch {
       return .unusable(error.description)
     }
-    guard let (last, data) = checked.map({ ($0.last, $0.data) }) ?? server.storeSnapshot ?? server.stateMachineSnapshot
+    guard
+      let (last, data) = checked.map({ ($0.last, $0.data) }) ?? server.storeServer?.directSnapshot
+        ?? server.stateMachineSnapshot
     else { return .none }
     digest.withLock { $0 = checked?.digest }
     let (answer, writes) = server.prepareCompaction(through: last, data)

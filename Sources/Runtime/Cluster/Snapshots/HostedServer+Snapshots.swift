@@ -10,6 +10,13 @@ extension HostedServer {
     snapshots.digests.divergent.isEmpty ? [] : snapshots.digests.divergent.intersection(members)
   }
 
+  /// Records the digest of the key-value store. Idle replicas do so every second, and busy ones every 1,024 entries.
+  func recordStoreDigest() {
+    guard let (keys, applied) = server.storeServer?.store else { return }
+    let digest = StateDigest(position: applied.intValue, checksum: UInt32(keys.checksum >> 32))
+    snapshots.storeDigests.insert(digest, at: 0)
+  }
+
   /// Handles a chunk of a leader's snapshot. The last one is answered when the snapshot has been installed.
   func collect(_ chunk: InstallSnapshot, from sender: ServerID) {
     var step = server.receive(.installSnapshot(chunk.withoutData), from: sender)
@@ -36,7 +43,7 @@ extension HostedServer {
     return nil
   }
 
-  private func discardIncomingSnapshot() {
+  func discardIncomingSnapshot() {
     if let incoming = snapshots.incoming.take() { freeInBackground(consume incoming) }
   }
 
@@ -61,9 +68,6 @@ extension HostedServer {
     precondition(effects.isEmpty, "the copy must not be ahead of the journal")
     precondition(snapshots.job == nil, "two jobs would write the same file")
     let received = snapshots.incoming?.isComplete == true ? snapshots.incoming.take() : nil
-    snapshots.logBytes = 0
-    snapshots.storeSize = received == nil ? storeSize : nil
-    snapshots.savings = 0
     if received == nil {
       snapshots.isDue = false
       snapshots.lastStart = server.status.commitIndex

@@ -15,7 +15,6 @@ extension Node {
   /// Starts the background work that is ready, and sends the chunks that are due.
   func beginSnapshotWork() {
     let now = configuration.now()
-    if servers.contains(where: { $0.snapshots.unmeasuredBytes >= 1 << 16 }) { enforceLogBudget() }
     for hosted in servers {
       if hosted.updateSnapshotWork(at: now), servers.count(where: { $0.snapshots.job != nil }) < Self.maxSnapshotJobs {
         hosted.beginSnapshot(on: disk, by: snapshotQueue)
@@ -26,6 +25,7 @@ extension Node {
       }
     }
     for (chunk, group, receiver) in snapshotThrottle.takeDue(at: now, bytesPerSecond: runtimeSettings.snapshotRate) {
+      if chunk.offset == 0 { reportSpace(of: servers[group], to: receiver) }
       network.send(.message(.installSnapshot(chunk), in: group), to: receiver)
       logTransfer(of: chunk, by: servers[group], to: receiver)
     }
@@ -43,6 +43,8 @@ extension Node {
     try performEffects()
     precondition(hosted.effects.isEmpty, "the old journal is needed until the new one has replaced it")
     job.releaseResources()
+    hosted.space.hasChanged = true
+    updateExpansion()
     if hosted.server.base != base { logSnapshot(of: hosted, isInstalled: job.isInstalling) }
     if let compaction { report(compaction, job.digest.withLock { $0 }, of: hosted) }
   }
@@ -54,11 +56,14 @@ extension Node {
       for client in hosted.pendingCommands.snapshot { report(.failed(reason), to: client) }
       hosted.pendingCommands.snapshot = []
     }
-    if let digest {
-      logDivergence(of: hosted, from: hosted.snapshots.digests.add(digest), at: digest.position)
-      for peer in network.connected { send(digest, of: hosted, to: peer) }
-    }
+    if let digest { compare(digest, of: hosted) }
     snapshotEnded(compaction, in: hosted.group)
+  }
+
+  /// Compares this server's digest with those of its peers, and sends it to them.
+  func compare(_ digest: StateDigest, of hosted: HostedServer<Server>) {
+    logDivergence(of: hosted, from: hosted.snapshots.digests.add(digest), at: digest.position)
+    for peer in network.connected { send(digest, of: hosted, to: peer) }
   }
 
   /// Compares a peer's digest with this server's.

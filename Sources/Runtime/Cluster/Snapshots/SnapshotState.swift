@@ -13,12 +13,6 @@ struct SnapshotState<Server: ProcessServer> {
   var sent: [ServerID: LogPosition] = [:]
   /// When the server listens to its leader again, if it has failed to store a snapshot. A new leader need not wait.
   var installationRetry: MonotonicInstant?
-  /// The bytes of entries applied since the latest snapshot began, and the size of the key-value store at that time.
-  var logBytes = 0
-  var storeSize: Int?
-  /// The bytes that a new snapshot would free, when last measured, and the bytes of entries applied since then.
-  var savings = 0
-  var unmeasuredBytes = 0
   var incoming: SnapshotChunkBuffer?
   var progress: InstallationProgress?
   /// The work in progress on the background thread.
@@ -36,6 +30,8 @@ struct SnapshotState<Server: ProcessServer> {
   /// Why a leader's snapshot cannot be restored. The server must stop, and has kept its log.
   var installationFailure: String?
   var digests = DigestComparison()
+  /// The digests of the key-value store that have yet to be compared, newest first.
+  var storeDigests: [StateDigest] = []
 
   /// The number of entries that triggers a snapshot even if they are small. The log is one array, which is copied when
   /// it outgrows its storage or a snapshot begins, so its length must not grow with the state.

@@ -15,6 +15,8 @@ struct KeySpace: Hashable, Sendable {
   private(set) var count = 0
   /// The bytes that the keys and values take in a snapshot, including their two lengths.
   private(set) var size = 0
+  /// The sum of the values' checksums, each times its key's hash. Replicas compare it, so it is part of the protocol.
+  private(set) var checksum: UInt64 = 0
   /// The watched keys that have not been written since, each with the number of the first `WATCH` that named it.
   private var watched: [Key: Int64] = [:]
   private var lastWatch: Int64 = 0
@@ -28,22 +30,43 @@ struct KeySpace: Hashable, Sendable {
 
   private static func partition(of key: Key) -> Int { Int(hash(of: key) % UInt64(partitionCount)) }
 
+  /// A value's checksum, or 0 for none. Each word counts separately, so an append can skip the words before `start`.
+  private static func checksum(of value: [UInt8]?, from start: Int = 0) -> UInt64 {
+    guard let value else { return 0 }
+    var sum = UInt64(value.count + 1)
+    var offset = start & ~7
+    value.withUnsafeBytes { bytes in
+      while offset < bytes.count {
+        let isWhole = offset + 8 <= bytes.count
+        let word =
+          isWhole
+          ? bytes.loadUnaligned(fromByteOffset: offset, as: UInt64.self).littleEndian
+          : bytes[offset...].reduce(0) { $0 << 8 | UInt64($1) }
+        let mixed = (word &+ UInt64(offset) &* 0x100_0000_01B3) &* 0x9E37_79B9_7F4A_7C15
+        sum &+= mixed ^ mixed >> 32
+        offset += 8
+      }
+    }
+    return sum
+  }
+
   // MARK: Writes
 
   mutating func set(_ key: Key, to value: [UInt8]) {
-    if let old = partitions[Self.partition(of: key)].updateValue(value, forKey: key) {
-      size += value.count - old.count
-    } else {
-      count += 1
-      size += 8 + key.count + value.count
-    }
+    let hash = Self.hash(of: key)
+    let old = partitions[Int(hash % UInt64(Self.partitionCount))].updateValue(value, forKey: key)
+    if old == nil { count += 1 }
+    size += value.count - (old?.count ?? 0) + (old == nil ? 8 + key.count : 0)
+    checksum &+= (Self.checksum(of: value) &- Self.checksum(of: old)) &* (hash | 1)
     touch(key)
   }
 
   /// Appends to a value in place.
   mutating func append(_ value: [UInt8], to key: Key) {
-    guard self[key] != nil else { return set(key, to: value) }
+    guard let end = self[key]?.count else { return set(key, to: value) }
+    let old = Self.checksum(of: self[key], from: end)
     partitions[Self.partition(of: key)].append(value, to: key)
+    checksum &+= (Self.checksum(of: self[key], from: end) &- old) &* (Self.hash(of: key) | 1)
     size += value.count
     touch(key)
   }
@@ -54,6 +77,7 @@ struct KeySpace: Hashable, Sendable {
     guard let old = partitions[Self.partition(of: key)].removeValue(forKey: key) else { return false }
     count -= 1
     size -= 8 + key.count + old.count
+    checksum &-= Self.checksum(of: old) &* (Self.hash(of: key) | 1)
     touch(key)
     return true
   }
@@ -67,6 +91,7 @@ struct KeySpace: Hashable, Sendable {
     if count > 1000 || size > 1 << 24 { freeInBackground(consume removed) }
     count = 0
     size = 0
+    checksum = 0
   }
 
   // MARK: Watches

@@ -33,8 +33,7 @@ public struct RedisStore: ReadableMachine {
 
   /// Returns the result of a read-only command, or nil for any other command.
   public func read(_ command: [UInt8]) -> [UInt8]? {
-    guard command.first == BatchedRequest.readTag || command.first == Self.get || command.first == Self.legacyLength
-    else { return nil }
+    guard command.first == BatchedRequest.readTag || command.first == Self.get else { return nil }
     // The copy shares its storage with this store, and a read does not modify it.
     var copy = self
     return try? copy.execute(command)
@@ -48,9 +47,6 @@ public struct RedisStore: ReadableMachine {
     switch command.first {
     // `RedisSession` has already validated these commands, and a malformed call changes nothing.
     case BatchedRequest.readTag, BatchedRequest.writeTag: return nil
-    case Self.legacyAdd, Self.legacyLength:
-      guard let (_, key) = try? Self.operands(ofOld: command) else { return "malformed store command" }
-      return Self.validationError(for: StoreCommand.get(key))
     default: return Store().validationError(for: command)
     }
   }
@@ -100,8 +96,9 @@ public struct RedisStore: ReadableMachine {
 
   /// Replays an old command with its original semantics. Unlike `INCR`, this addition accepts numbers such as `007`.
   private mutating func execute(old command: [UInt8]) throws(Undecodable) -> StoreResult {
-    let (amount, text) = try Self.operands(ofOld: command)
-    let key = Array(text.utf8)
+    var reader = ByteReader(command[...])
+    let amount = try reader.byte() == Self.legacyAdd ? try reader.number() as Int64 : nil
+    let key = reader.remainder()
     guard let amount else { return .value(keys[key].map { Array(String($0.count).utf8) }) }
     let digits = String(decoding: keys[key] ?? [0x30], as: UTF8.self)
     guard let (sum, overflows) = Int64(digits)?.addingReportingOverflow(amount), !overflows else {
@@ -109,14 +106,5 @@ public struct RedisStore: ReadableMachine {
     }
     keys.set(key, to: Array(String(sum).utf8))
     return .value(keys[key])
-  }
-
-  private static func operands(ofOld command: [UInt8]) throws(Undecodable) -> (amount: Int64?, key: String) {
-    var reader = ByteReader(command[...])
-    let amount = try reader.byte() == legacyAdd ? try reader.number() as Int64 : nil
-    guard let key = String(validating: reader.remainder(), as: UTF8.self) else {
-      throw Undecodable("a key is not UTF-8")
-    }
-    return (amount, key)
   }
 }

@@ -38,7 +38,6 @@ final class RequestBatcher {
   private static let maxCalls = 2
   /// The number of keys, or of bytes, at which a call is full.
   private static let callLimit = (weight: 4096, size: 1 << 20)
-  private static let diskFull = "the disk is nearly full: delete keys, or add space"
 
   init(of group: GroupID, at servers: ServerSet, _ settings: ServiceSettings) {
     self.group = group
@@ -74,13 +73,11 @@ final class RequestBatcher {
   private var isListingKeys: Bool { calls.contains { $0.listsKeys && !$0.caller.isFree } }
 
   /// Starts as many calls as possible and appends the requests to send.
-  func takeRequests(into requests: inout [StoreRequest], using clientIDs: inout ClientIDAllocator, isDiskFull: Bool) {
+  func takeRequests(into requests: inout [StoreRequest], using clientIDs: inout ClientIDAllocator) {
     while hasReadyWork, let index = freeCaller(&clientIDs) {
       calls[index].work = takeWork()
       calls[index].listsKeys = calls[index].work.contains(where: \.listsKeys)
-      var pipelines = calls[index].work.map(\.pipeline)
-      if isDiskFull { pipelines = pipelines.map { $0.refusingAdditions(because: Self.diskFull) } }
-      calls[index].caller.call(BatchedRequest(pipelines: pipelines).bytes)
+      calls[index].caller.call(BatchedRequest(pipelines: calls[index].work.map(\.pipeline)).bytes)
     }
     for (caller, _, _) in calls { while let request = caller.takeRequest() { requests.append(request) } }
   }

@@ -37,6 +37,8 @@ struct RequestQueue: Hashable, Sendable {
 
   var isEmpty: Bool { items.isEmpty }
 
+  func contains(_ client: ClientID) -> Bool { items.contains { $0.client == client } }
+
   /// Removes the first request that need not wait for further entries.
   mutating func takeReady(applied: Index) -> Item? {
     items.firstIndex { $0.index <= applied }.map { items.remove(at: $0) }

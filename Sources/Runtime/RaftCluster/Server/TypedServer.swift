@@ -169,6 +169,16 @@ struct TypedServer<Machine: ReplicatedStateMachine>: EffectFilter {
   }
 }
 
+extension TypedServer: PreviewsCommands {
+  func growth(through request: Request, from client: ClientID) -> (@Sendable () -> Int)? {
+    guard case .command(let batch, _) = request.call, !queue.contains(client),
+      inner.service.growth(through: request, from: client) != nil,
+      (try? CallBatch(decoding: batch))?.calls.isEmpty == false
+    else { return nil }
+    return { [machine = executor.machine] in machine.growth(through: batch) }
+  }
+}
+
 extension TypedServer: ChecksSnapshots {
   /// Always nil, because the log may be replaced only by a checked snapshot.
   var stateMachineSnapshot: (last: Index, data: [UInt8])? { nil }

@@ -92,7 +92,7 @@ struct Trial {
 
   private func runRounds(on cluster: TrialCluster, _ terminal: Terminal) throws -> Bool {
     let load = TrialLoad(of: Self.clients, at: cluster)
-    var random = TrialRandom(seed: seed)
+    var random = FastRandom(seed: seed)
     let admin = TrialOperator(of: cluster, under: load)
     try load.run(for: Self.timeout, until: { $0.hasEveryClientCompletedCall }, "the cluster to serve requests")
     for round in 1...rounds where !isShuttingDown.load(ordering: .relaxed) {
@@ -129,7 +129,7 @@ struct Trial {
   }
 
   /// Picks one or two faults. A full disk is injected alone, because a server notices it only when it receives entries.
-  private func randomFaults(using random: inout TrialRandom) -> [TrialCluster.Fault] {
+  private func randomFaults(using random: inout FastRandom) -> [TrialCluster.Fault] {
     guard constantFault != .fullDisk else { return [.fullDisk] }
     let supported = TrialCluster.Fault.allCases.filter { $0.refusal(inLesson: lesson) == nil }
     let others = supported.filter { $0 != .fullDisk && $0 != constantFault }.shuffled(using: &random)

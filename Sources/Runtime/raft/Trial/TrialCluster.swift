@@ -113,6 +113,7 @@ final class TrialCluster {
       statusPort: ports[position].status, servers: peers.map { "\($0)=127.0.0.1:\($1)" }.joined(separator: ","),
       folder: member.folder)
     server.lesson = lesson
+    server.isInTrial = true
     server.isJoining = member.isJoining
     // Cover leaders both with and without `spare_delay`, which delays entries to followers outside the fastest quorum.
     if server.number % 2 == 0 { server.spareDelay = 0 }
@@ -148,7 +149,7 @@ final class TrialCluster {
 
   // MARK: Faults
 
-  func inject(_ fault: Fault, using random: inout TrialRandom) throws {
+  func inject(_ fault: Fault, using random: inout FastRandom) throws {
     let shuffledPositions = members.indices.shuffled(using: &random)
     let victim = shuffledPositions[0]
     switch fault {

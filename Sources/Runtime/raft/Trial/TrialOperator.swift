@@ -19,7 +19,7 @@ final class TrialOperator {
   private let cluster: TrialCluster
   private let load: TrialLoad
   private let writes: AcknowledgedWrites
-  private var random = TrialRandom(seed: 0)
+  private var random = FastRandom(seed: 0)
   /// The positions of the members, in the random order of the current action.
   private var positions: [Int] = []
   private var nextID: Int
@@ -37,7 +37,7 @@ final class TrialOperator {
 
   /// Performs an action on a healthy cluster and returns its description.
   func perform(_ action: Action, seed: UInt64) throws -> String {
-    random = TrialRandom(seed: seed)
+    random = FastRandom(seed: seed)
     positions = cluster.members.indices.shuffled(using: &random)
     let oldFolders = cluster.members.map(\.folder)
     try writes.write()
