@@ -1,8 +1,8 @@
-import RaftCluster
 import TestTraits
 import Testing
 
 @testable import Cluster
+@testable import RaftCluster
 
 @Suite("A typed service that runs out of space", .deadline)
 struct SpaceTests {
@@ -27,6 +27,27 @@ struct SpaceTests {
       await #expect(throws: RaftError.self) { try await node.submit(.append("a"), timeout: timeout) }
       try await node.submit(.clear, timeout: timeout)
       try await waitUntil { (try? await node.submit(.append("a"), timeout: timeout)) != nil }
+    }
+  }
+
+  @Test("a state that is far beyond a lowered limit can be cleared, and then grows again")
+  func loweredLimit() async throws {
+    let limit = Locked(1 << 30)
+    let options: @Sendable (inout NodeConfiguration) -> Void = {
+      $0.memoryLimit = limit.withLock { $0 }
+      $0.settings.snapshots.interval = 100_000
+    }
+    try await TestService.withServers(1, options: options) { service in
+      var node = try await service.start(1, as: NewerTextList.self)
+      try await node.submit(.append(String(repeating: "x", count: 900_000)), timeout: timeout)
+      try await waitUntil { node.status.snapshotIndex > 0 }
+      try await service.stop(1)
+      limit.withLock { $0 = 10_000_000 }
+      node = try await service.start(1, as: NewerTextList.self)
+      let snapshotIndex = node.status.snapshotIndex
+      try await node.submit(.clear, timeout: timeout)
+      try await waitUntil { node.status.snapshotIndex > snapshotIndex }
+      try await node.submit(.append("a"), timeout: timeout)
     }
   }
 

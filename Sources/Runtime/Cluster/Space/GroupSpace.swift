@@ -42,11 +42,13 @@ extension HostedServer {
 
   /// Whether a snapshot could end a shortage. Only a snapshot shows that an opaque state has shrunk, and only a
   /// snapshot lets an overfull follower skip the entries that added the deleted data.
-  func needsSnapshotToRecover(isOpaque: Bool) -> Bool {
+  func needsSnapshotToRecover(within budget: SpaceBudget) -> Bool {
     guard case let use = space.use, use.garbage > 0 else { return false }
-    if isOpaque, admission.shortage.level > .none { return true }
+    // A snapshot that seems too large is risked only once clients have written, which they can do only to delete.
+    let mayFit = budget.canCompact || termStart.distance(to: durable?.commitIndex ?? .zero) >= 2
+    if budget.expansion != nil, admission.shortage.level > .none { return mayFit }
     return (durable?.followers ?? []).contains { follower in
-      guard let report = space.reports[follower.id], report.level >= .overfull else { return false }
+      guard budget.canCompact, let report = space.reports[follower.id], report.level >= .overfull else { return false }
       guard follower.nextIndex <= server.base.index else { return use.data < report.data / 8 * 7 }
       return use.snapshot < (server.persistent.snapshot?.data.count ?? 0) / 8 * 7
     }

@@ -70,10 +70,9 @@ extension Node {
 
   private func requestSnapshots() {
     let groups = servers.filter { $0.snapshots.isAutomatic && !$0.snapshots.isDue && $0.snapshots.job == nil }
-    guard let interval = configuration.settings.snapshots.interval, space.canCompact else { return }
-    for hosted in groups where hosted.needsSnapshotToRecover(isOpaque: space.expansion != nil) {
-      hosted.snapshots.request()
-    }
+    guard let interval = configuration.settings.snapshots.interval else { return }
+    for hosted in groups where hosted.needsSnapshotToRecover(within: space) { hosted.snapshots.request() }
+    guard space.canCompact else { return }
     limit(groups, to: space.maxGarbage, by: \.space.use.garbage)
     // The replicas of a typed service take their other snapshots at the same entry, in order to compare them.
     guard configuration.service != .typed else { return }
