@@ -87,6 +87,18 @@ final class CustomMachineTests {
     #expect(node.server().server.service.machine.serialized.count == 3 + largestCommand.count)
   }
 
+  @Test("a full server refuses the commands that would enlarge its state, without executing them")
+  func full() throws {
+    var configuration = configuration
+    configuration.memoryLimit = 2_000_000
+    let node = try Node<Server<Echo>>(configuration) { _ in }
+    let command = [UInt8](repeating: 1, count: 20_000)
+    let results = try (1...20).map { _ in try execute(command, on: node) }
+    #expect(results.last == .failure(.refused("out of space: S1 is low on memory. Delete data")))
+    let executed = results.count { $0 == .success(command) }
+    #expect(node.server().server.service.machine.serialized.count == executed * command.count && executed > 3)
+  }
+
   /// The folder has a snapshot of most of the commands 1 to 30, and the others in its log.
   @Test("a folder that version 6 wrote opens with all its commands")
   func version6Folder() throws {

@@ -2,7 +2,7 @@ import Vocabulary
 
 extension Administrator {
   /// Executes an admin command on a cluster. `arguments` are the arguments of `RAFT`, such as `["ADD", "4"]`. Without a
-  /// `group`, it covers every group that is not yet as it asks, so it can be repeated after a partial failure.
+  /// `group`, it covers every group that still needs it, so it can be repeated after a partial failure.
   ///
   /// Any server can forward a membership change or a leadership transfer to the leader, so for these commands the
   /// method tries each address in turn. All other commands apply to the server at the first address. After a temporary
@@ -55,7 +55,7 @@ extension Administrator {
 }
 
 extension AdminCommand {
-  /// Whether a result is the refusal of a group that is already as this command asks.
+  /// Whether a result is the refusal of a group that is already in the requested state.
   fileprivate func isRedundant(_ result: AdminResult, status: () -> StatusFields) -> Bool {
     guard result.kind == .failed else { return false }
     return switch self {

@@ -5,9 +5,9 @@ import Wire
 /// Identifies a server's cluster, independently of the cluster's name and addresses.
 ///
 /// Every new data folder gets a random number. A cluster is identified by its founders (the voters of its first
-/// configuration) and their folder numbers. The first leader knows all of those numbers (before version 7, a majority),
-/// and sends them ahead of its entries. Two logs of the same cluster therefore always agree on some founder's folder
-/// number, and logs of different clusters never do.
+/// configuration) and their folder numbers. The first leader sends the numbers of at least a majority ahead of its
+/// entries. Any two majorities overlap, so two logs of the same cluster always agree on some founder's folder number,
+/// and logs of different clusters never do.
 ///
 /// The numbers also reveal a server that has lost its folder, and with it its vote (§5.2).
 package struct ClusterIdentity: Hashable, Sendable {

@@ -1,7 +1,7 @@
 import FileDisk
 import Vocabulary
 
-// A server's memory outlives a deleted journal, and may be the only copy: a cleanup job runs on every machine.
+// If a cleanup job deletes the journal on every machine, the servers' memory holds the only copy of the data.
 
 extension Node {
   /// Checks all files of the folder. A lost record is simply saved again.

@@ -27,7 +27,7 @@ extension HostedServer {
     let saved = log.snapshot?.data.count ?? 0
     let applied = space.sizes.applied.update(log, through: durable?.commitIndex ?? .zero)
     let all = space.sizes.all.update(log, through: log.last.index)
-    // A log that cannot be compacted is as permanent as data.
+    // A log that cannot be compacted counts as data.
     let size = snapshots.isAutomatic && snapshots.failure == nil ? keys?.size ?? saved : saved + all
     // A key takes about 120 bytes of memory beyond its size, but in only one of the state's copies.
     space.use = SpaceUse(
@@ -44,7 +44,7 @@ extension HostedServer {
   /// snapshot lets an overfull follower skip the entries that added the deleted data.
   func needsSnapshotToRecover(within budget: SpaceBudget) -> Bool {
     guard case let use = space.use, use.garbage > 0 else { return false }
-    // A snapshot that seems too large is risked only once clients have written, which they can do only to delete.
+    // If the last snapshot was too large for memory, wait for client writes, which can only shrink the state.
     let mayFit = budget.canCompact || termStart.distance(to: durable?.commitIndex ?? .zero) >= 2
     if budget.expansion != nil, admission.shortage.level > .none { return mayFit }
     return (durable?.followers ?? []).contains { follower in

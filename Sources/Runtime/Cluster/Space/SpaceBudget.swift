@@ -39,7 +39,7 @@ struct SpaceBudget {
 
   init(memoryLimit: Int) { memory = memoryLimit - min(100_000_000, memoryLimit / 2) }
 
-  /// The expansion of a typed service. Coding JSON takes memory for each value, so it samples the density of commas.
+  /// The expansion of a typed service. Encoding takes memory for each JSON value, so it samples the density of commas.
   static func expansion(ofJSON bytes: [UInt8]) -> Int {
     bytes.isEmpty ? 12 : 4 + (0..<4000).count { bytes[$0 * 1_000_003 * 4093 % bytes.count] == UInt8(ascii: ",") } / 20
   }
@@ -60,7 +60,7 @@ struct SpaceBudget {
     min((memory - 4 * use.data) / 2 / (expansion ?? 1), disk.limit - 2 * use.snapshot) / (expansion == nil ? 1 : 2)
   }
 
-  /// The garbage at which a snapshot is due. It is never so little that the server does nothing else.
+  /// The garbage at which a snapshot is due. The lower bounds limit write amplification.
   var maxGarbage: Int { max(logLimit / 2, use.snapshot / 8, 1 << 16) }
   /// The most that the logs may grow at once.
   var step: Int { max(logLimit / 4, 1 << 16) }
