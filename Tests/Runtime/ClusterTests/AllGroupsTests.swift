@@ -17,6 +17,10 @@ struct AllGroupsTests {
     try cluster.startJoining(4)
     try cluster.run(
       until: { [cluster] in cluster.nodes.values.allSatisfy { $0.network.connected.count == 3 } }, "connections")
+    // Each group elects its first leader at another time, and the founders have no log in it until then.
+    let founders = [1, 2, 3].compactMap { cluster.nodes[$0] }
+    try cluster.run(
+      until: { founders.flatMap(\.servers).allSatisfy { $0.server.status.commitIndex > .zero } }, "a log in each group")
   }
 
   private func raft(_ command: String, at id: ServerID = 1) throws -> String {
@@ -75,7 +79,6 @@ struct AllGroupsTests {
 
   @Test("status reports a peer with another number of groups")
   func missingGroup() throws {
-    try cluster.run(until: { cluster.nodes[2]?.server.status.last != .origin }, "a log")
     for id in [2, 4] as ServerSet { cluster.kill(id) }
     try cluster.start(2) { $0.groups = 4 }
     try cluster.run(until: { try raft("status").contains("S2 hosts 4 groups, not 3") }, "the warning")
