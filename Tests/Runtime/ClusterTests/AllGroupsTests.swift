@@ -84,6 +84,24 @@ struct AllGroupsTests {
     try cluster.run(until: { try raft("status").contains("S2 hosts 4 groups, not 3") }, "the warning")
   }
 
+  @Test("members do not change until every server hosts a new group")
+  func newGroup() throws {
+    func addGroup(at id: ServerID) throws {
+      cluster.kill(id)
+      try cluster.start(id) { $0.groups = 4 }
+      try cluster.run(
+        until: { cluster.nodes.values.allSatisfy { $0.network.connected.count == 2 } && cluster.leader != nil },
+        "connections")
+    }
+    cluster.kill(4)
+    for id in [2, 3] as ServerSet { try addGroup(at: id) }
+    #expect(try raft("remove 3").hasPrefix("exit 70: S2 hosts 4 groups, not 3"))
+    #expect(try raft("remove 3", at: 2).hasPrefix("exit 70: S1 hosts 3 groups, not 4"))
+    #expect(try raft("snapshot") == "OK (in all 3 groups)\n")
+    try addGroup(at: 1)
+    #expect(try raft("remove 3") == "done, the voters are {S1, S2} (in all 4 groups)\n")
+  }
+
   @Test("a backup that lacks a group is rejected, and one whose groups differ says so")
   func backups() throws {
     #expect(try raft("add 4 --group 0").hasPrefix("done"))

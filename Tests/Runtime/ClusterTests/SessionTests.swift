@@ -89,7 +89,8 @@ struct SessionTests {
   @Test("a late result is not mistaken for the result of the next admin command")
   func lateOutcomes() throws {
     let address = Address(host: "127.0.0.1", port: try TestPorts.take(1)[0])
-    let clients = try RedisClients(NodeConfiguration(1, of: "test", at: [1: address], redis: address, folder: ""))
+    let clients = try RedisClients(
+      NodeConfiguration(1, of: "test", at: [1: address], redis: address, folder: ""), memory: ClientMemory())
     var clientIDs = ClientIDAllocator(at: 1, startedAt: 0)
     let client = RedisTestClient(Connection(try #require(Socket.connecting(to: try address.resolved()))))
     /// Sends an admin command, and returns its client ID.

@@ -8,7 +8,7 @@ extension Administrator {
   /// method tries each address in turn. All other commands apply to the server at the first address. After a temporary
   /// failure, it calls `onRetry`, and retries a membership change for a minute, and any other command for ten seconds.
   ///
-  /// - Throws: `ClusterFailure` if no server responds. In that case the command was not sent.
+  /// - Throws: `ClusterFailure` if no server responds, or their numbers of groups differ. The command was not sent.
   public static func execute(
     _ arguments: [String], in group: Int? = nil, atOneOf addresses: [Address], password: Password? = nil,
     onRetry: (String) -> Void = { _ in }
@@ -17,7 +17,7 @@ extension Administrator {
       try Self.execute(arguments, inGroup: group, atOneOf: addresses, password: password, onRetry: onRetry)
     }
     guard group == nil, let command = AdminCommand(arguments), command.isForEachGroup,
-      let count = try groupCount(at: addresses, password), count > 1
+      let count = try command.groupCount(at: addresses, password), count > 1
     else { return try execute(arguments, in: group ?? 0) }
     var (change, refusal, failure): (AdminResult?, AdminResult?, AdminResult?)
     var completed = 0
@@ -39,22 +39,24 @@ extension Administrator {
       completed == 0 ? "" : ". The command is complete in \(completed) of \(count) groups, and can be repeated"
     return AdminResult(kind: change == nil ? failure.kind : .unknown, text: "\(failure.text)\(progress)")
   }
+}
 
+extension AdminCommand {
   /// The number of groups of the first server that responds, which names its last group when asked for a later one.
-  /// Nil if the server rejects the password.
-  private static func groupCount(at addresses: [Address], _ password: Password?) throws(ClusterFailure) -> Int? {
+  /// Nil if the password is wrong. Throws if a membership change would miss groups that only some servers host.
+  fileprivate func groupCount(at addresses: [Address], _ password: Password?) throws(ClusterFailure) -> Int? {
     var failures: [String] = []
     for address in addresses {
       do {
         let server = try Administrator(at: address, password: password, timeout: AdminCall.resultTimeout)
+        let peers = changesMembers ? StatusFields(try server.execute(["STATUS"]).text)["differing_peers"] : ""
+        guard peers.isEmpty else { throw ClusterFailure("\(peers): first give every server the same --groups") }
         return try server.execute([], in: .max).text.split(separator: " ").last.flatMap { Int($0) }.map { $0 + 1 }
       } catch { failures.append("\(error)") }
     }
     throw ClusterFailure(failures.isEmpty ? "no server address was given" : failures.joined(separator: "\n"))
   }
-}
 
-extension AdminCommand {
   /// Whether a result is the refusal of a group that is already in the requested state.
   fileprivate func isRedundant(_ result: AdminResult, status: () -> StatusFields) -> Bool {
     guard result.kind == .failed else { return false }

@@ -75,9 +75,8 @@ struct NodeStatus: Sendable {
   static func process(of node: Node<some ProcessServer>) -> [Field] {
     let (network, clients, registry, groups) = (node.network, node.clients, node.registry, node.servers)
     let refusals = network.refusals + clients.refusals
-    let missing = network.connected.compactMap { id in
-      registry.groupCounts[id].flatMap { $0 == groups.count ? nil : "\(id) hosts \($0) groups, not \(groups.count)" }
-    }
+    let counts = network.connected.compactMap { id in registry.groupCounts[id].map { (id, $0) } }
+    let missing = counts.filter { $1 != groups.count }.map { "\($0) hosts \($1) groups, not \(groups.count)" }
     let differing = groups.dropFirst().compactMap { hosted in
       hosted.difference(from: groups[0]).map { "group \(hosted.group) \($0)" }
     }
@@ -85,6 +84,7 @@ struct NodeStatus: Sendable {
       .text("identity", "Founding servers and their folder numbers", registry.record.identity),
       .text("founding_waits_for", "Founders needed for the first election", registry.record.identity.awaitedFounders),
       .text("differing_groups", "Groups that need attention", (missing + differing).joined(separator: "; ")),
+      .text("differing_peers", "Peers with another number of groups", missing.joined(separator: "; ")),
       .text("connected", "Connected peers", network.connected),
       .number("clients", "Connected Redis clients", clients.count),
       .number("client_backlog", "Unsent replies to Redis clients, in bytes", clients.backlog),

@@ -80,8 +80,7 @@ final class NodeNetwork {
   /// Starts listening on the server port.
   init(
     _ configuration: NodeConfiguration, _ registry: PeerRegistry, takesBatches: Bool = true,
-    memory: ClientMemory = ClientMemory(),
-    log: @escaping (String) -> Void
+    memory: ClientMemory = ClientMemory(), log: @escaping (String) -> Void
   ) throws(ClusterFailure) {
     self.takesBatches = takesBatches
     self.memory = memory

@@ -50,9 +50,7 @@ final class RedisClients {
   private static let idleTime = Duration.milliseconds(50)
 
   /// Starts listening if there is a Redis address. Unless the state machine `hasKeys`, data commands are refused.
-  init(_ configuration: NodeConfiguration, hasKeys: Bool = true, memory: ClientMemory = ClientMemory())
-    throws(ClusterFailure)
-  {
+  init(_ configuration: NodeConfiguration, hasKeys: Bool = true, memory: ClientMemory) throws(ClusterFailure) {
     self.memory = memory
     password = configuration.password
     self.hasKeys = hasKeys
