@@ -222,7 +222,7 @@ let toolTests = ["CourseTestSupport", "TestTraits", "Course", "Console"]
   let coverage =
     environment.variant.contains("coverage-\(number)") || environment.isScenarioCode ? [Build.coverage] : []
   let imports = lesson.dependencies + ["Vocabulary", "Holes"]
-  let harness = ["LabSuite"] + (raftLessons.dropFirst().contains(name) ? ["SafetyScenarios"] : [])
+  let harness = ["LabSuite", "Schedules"] + (raftLessons.dropFirst().contains(name) ? ["SafetyScenarios"] : [])
   let documents = ["README.md"] + ["answers.md"].filter { exists("Labs/\(folder)/\($0)") }
   let hiddenPoints = ["Hidden/points.txt", "Parts/Hidden/points.txt"].filter { exists("Tests/\(folder)/\($0)") }
   let excludedTests = environment.suites == [number] ? environment.excludedFiles : []

@@ -90,7 +90,7 @@ def check_feedback(grades: Path, student: Path) -> None:
     assert "3 holes are not filled" in page("unfinished") and ANSWER in page("open-form")
     assert "caps the mark at 60" in page("ignores-logs")
     assert "A crash or a hang" in page("traps")
-    assert not any("safety violation" in page(name) for name in ["untouched", "unfinished", "placeholder", "traps"])
+    assert not any("Harm (" in page(name) for name in ["untouched", "unfinished", "placeholder", "traps"])
     assert "replay 1 Exam" not in (grades / "submissions/untouched/grade.json").read_text()
     install("small-quorum", student)
     check_replays(page("small-quorum"), student)

@@ -26,7 +26,7 @@ sed 's/entries += missing/entries += missing[(missing.endIndex + 1)...]/' Source
 sed 's/count < settings.window/count <= settings.window/' Sources/2-LogReplication/Progress.swift \
   >$lab_folder/Progress.swift
 expect 1 'lab hint 2.3$' lab test 2
-shows '^A safety violation .* caps the mark'
+shows '^Harm .* caps the mark'
 shows '^The run trapped'
 cp Sources/2-LogReplication/Log.swift $lab_folder
 expect 1 'lab hint 2.7$' lab test 2 --problems

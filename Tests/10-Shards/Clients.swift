@@ -40,7 +40,7 @@ struct Clients {
 
   @Test("A client with an old map finds the shard at every stage of a move", .graded("lesson 10"))
   func follows() {
-    lab.examine(servers: 1) { _ in
+    lab.examineAlone {
       try expectEndlessRetries(
         of: .store(StoreCommand.put("a", []).bytes), answering: .done(ShardReply.wrongGroup.bytes))
     }

@@ -134,29 +134,36 @@ extension Cluster {
     try expectLinearizable()
   }
 
+  /// Checks that each successful admin command has created one map, and that no refused one has.
+  ///
+  /// - Parameter latest: the directory's version. The default is the highest that a client was told.
+  func expectOneMapPerCommand(upTo latest: Int? = nil, _ property: Property) throws {
+    let reports = calls.compactMap { call -> (version: Int, isResume: Bool)? in
+      guard case .version(let version)? = call.outcome.flatMap(ShardReply.init) else { return nil }
+      return (version, call.command == ShardCommand.admin(.resume).bytes)
+    }
+    // `.resume` only completes a pending map, and creates none.
+    let versions = reports.filter { !$0.isResume }.map(\.version)
+    let latest = latest ?? reports.map(\.version).max() ?? 0
+    let undecidedCount = calls.count { $0.outcome ?? .unknown == .unknown }
+    let areDistinct = Set(versions).count == versions.count
+    try require(
+      areDistinct && versions.allSatisfy { $0 <= latest } && latest <= versions.count + undecidedCount,
+      .safety(property),
+      """
+      Expected each successful admin command to have created one map, and no other command to have created any. They \
+      reported the versions \(versions), but the directory has reached version \(latest).
+      """, advice: "Compare the replies to each Begin with what its mover did next, and with what it reported.")
+  }
+
   /// Waits for all calls. Then checks that each admin command has had the effect that it reported, and that exactly the
   /// owners of the current map have its shards.
   mutating func expectSettled() throws {
     for callIndex in calls.indices { try outcome(of: callIndex) }
     let maps = try maps()
 
-    let versions = calls.compactMap { call -> Int? in
-      // `.resume` only completes a pending map, and creates none.
-      guard call.command != ShardCommand.admin(.resume).bytes else { return nil }
-      return if case .version(let version)? = call.outcome.flatMap(ShardReply.init) { version } else { nil }
-    }
     let latestVersion = (maps.pending ?? maps.current).version
-    let unknownCount = calls.count { $0.outcome == .unknown }
-    let areDistinct = Set(versions).count == versions.count
-    let allExist = versions.allSatisfy { $0 <= latestVersion }
-    let hasExtraMaps = latestVersion > versions.count + unknownCount
-    try require(
-      areDistinct && allExist && !hasExtraMaps, .safety(.exactlyOnce),
-      """
-      Expected each successful admin command to have created one map, and no other command to have created any. They \
-      reported the versions \(versions), but the directory has reached version \(latestVersion).
-      """, advice: "Compare the replies to each Begin with what its mover did next, and with what it reported.")
-
+    try expectOneMapPerCommand(upTo: latestVersion, .exactlyOnce)
     try require(
       maps.pending == nil, .progress(.callsComplete),
       "All admin commands have ended, but map \(latestVersion) is still pending.",

@@ -74,7 +74,7 @@ extension Cluster {
   }
 
   /// Sends a request, and checks its reply. `situation` begins the failure message. A refusal never counts as a
-  /// safety violation.
+  /// broken rule.
   mutating func expect(
     _ request: ShardRequest, at id: Int, _ expected: ShardReply, _ check: Check = .progress(.shardReplies),
     _ situation: String = "", advice: String? = nil
@@ -173,15 +173,22 @@ extension Cluster {
   /// Makes a pending map current.
   mutating func finishMap(_ version: Int) throws { try expect(.finish(version: version), at: directoryGroup, .ok) }
 
+  /// Sends a request to a copy of the cluster, so that the run stays honest.
+  private mutating func peek(_ request: ShardRequest, at id: Int) throws -> ShardReply? {
+    var reply: ShardReply?
+    try runOnCopy { reply = try $0.send(request, toGroup: id) }
+    return reply
+  }
+
   /// Returns the directory's maps.
   mutating func maps() throws -> DirectoryMaps {
-    if case .maps(let maps) = try send(.query, toGroup: directoryGroup) { return maps }
+    if case .maps(let maps)? = try peek(.query, at: directoryGroup) { return maps }
     throw Violation(.progress(.shardReplies), "Expected the directory to answer Query with its maps, but it did not.")
   }
 
   /// Returns the state of a group's slots.
   mutating func slots(of id: Int) throws -> [SlotStatus] {
-    if case .slots(let slots) = try send(.status, toGroup: id), slots.count == ShardMap.shards.count { return slots }
+    if case .slots(let slots)? = try peek(.status, at: id), slots.count == ShardMap.shards.count { return slots }
     throw Violation(
       .progress(.shardReplies), "Expected group \(id) to answer Status with its 12 slots, but it did not.")
   }

@@ -1,6 +1,7 @@
 import Checkers
 import KeyValue
 import LabSuite
+import Schedules
 import ShardProtocol
 import ShardRules
 import Shards
@@ -27,11 +28,30 @@ private let inheritedRuleAdvice: [Property: String] = [
   .sessions: "", .stateMachineSafety: "", .coverage: "",
 ]
 
+/// The clients that an adversary directs. They append to the key "a" while its shard moves between groups of one
+/// server.
+private let shardUsers = Users<Submitted<ShardServer>>(
+  workload: { _, count, random in
+    let id = 1 + Int(random.below(2))
+    let append = ShardCommand.store(StoreCommand.append("a", bytes("\(count) ")).bytes)
+    let move = ShardCommand.admin(.move(shard: 1, to: id))
+    let commands = [.admin(.join(group(id))), .admin(.resume), move, move, append, append, getA, getA]
+    return (count < 2 ? .admin(.join(group(count + 1))) : random.element(of: commands))?.bytes
+  },
+  finalCommands: [ShardCommand.admin(.resume), getA].map(\.bytes), effort: 6,
+  makeClient: { Submitted<ShardServer>.Client(of: $0.groups[0].servers, $0.simulation.settings.service) })
+
+private let getA = ShardCommand.store(StoreCommand.get("a").bytes)
+
 /// Returns a harness for groups of this size. `adjust` can change a run's settings, depending on its seed.
 func makeLab(
   groupsOf size: Int, adjust: @escaping @Sendable (inout Settings, _ seed: UInt64) -> Void = { _, _ in }
 ) -> Lab<Submitted<ShardServer>> {
-  Lab(lesson: 10).overridingAdvice(inheritedRuleAdvice).checkingHistory { try $0.expectLinearizable(within: $1) }
+  Lab(lesson: 10).overridingAdvice(inheritedRuleAdvice).serving(shardUsers)
+    .checkingHistory { cluster, bounds in
+      try cluster.expectLinearizable(within: bounds)
+      try cluster.expectOneMapPerCommand(.linearizability)
+    }
     .usingClusters { count, settings, link, seed, trace in
       var settings = settings
       var link = link

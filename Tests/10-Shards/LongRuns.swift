@@ -100,8 +100,8 @@ struct LongRuns {
 
   @Test("The same holds for a directory and three groups of three servers each", .graded("lesson 10"))
   func replicated() {
-    makeLab(groupsOf: 3, adjust: Self.varySettings).examine(servers: 12, seeds: 3, covering: .crash, .installedSnapshot)
-    {
+    let harness = makeLab(groupsOf: 3, adjust: Self.varySettings).alwaysRunning(seeds: 3)
+    harness.examine(servers: 12, seeds: 3, covering: .crash, .installedSnapshot) {
       try runScenario(&$0)
     }
   }

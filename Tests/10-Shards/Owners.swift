@@ -32,7 +32,8 @@ struct Owners {
     replicatedLab.examine(servers: 9, settings: Settings(reads: ReadSettings(mode: mode))) { cluster in
       func expect(owner: Int?, _ situation: String) throws {
         for id in 1...2 {
-          // The cluster's invariants check that the follower's reply is not a result unless the group may serve the shard.
+          // The cluster's invariants check that the follower's reply is not a result unless the group may serve the
+          // shard.
           let reply = try cluster.send(.getA, toFollowerInGroup: id)
           guard id == owner else {
             try cluster.expectWrongGroup(at: id, situation)
@@ -94,7 +95,6 @@ struct Owners {
         (.freeze(shard: 12, version: 2), "a request for shard 12"),
       ]
 
-      useForeignInput("invalid requests")
       for (request, description) in requests {
         let answer = try cluster.answers(to: [request.bytes], at: 1)[0]
         try cluster.expect(.getA, at: 1, .value(nil), .convention(.shardReplies), "The group received \(description)")

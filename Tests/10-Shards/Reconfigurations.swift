@@ -209,7 +209,7 @@ struct Reconfigurations {
     arguments: [AdminCommand.resume, .leave(group: 2)])
   func lostBegin(other: AdminCommand) {
     if other == .resume {
-      lab.examine(servers: 1) { _ in
+      lab.examineAlone {
         // A mover keeps retrying whether its Begin never gets a result or always conflicts with another map.
         try expectEndlessRetries(of: .admin(.move(shard: 1, to: 2)), answering: .resultNotKept)
         try expectEndlessRetries(of: .admin(.move(shard: 1, to: 2)), answering: .done(ShardReply.conflict.bytes))

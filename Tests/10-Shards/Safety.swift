@@ -6,95 +6,108 @@ import Simulator
 import Testing
 import Vocabulary
 
-/// Safety checks that earn no points. Like any safety violation, a failure here limits the lab's grade.
+/// Checks that earn no points. Harm caps the mark and a broken rule limits it, as in any other suite.
 ///
-/// The helpers in Cluster+Script.swift act on shard 1, which contains the key "a", and `at:` is a group's number. The
-/// rule `.handoff` requires a shard to keep its exact contents when it moves.
+/// S1 is the directory, S2 is group 1, and S3 is group 2. The key "a" is in shard 1.
 @Suite("Safety")
 struct Safety {
-  @Test("Any write on any value runs once, across snapshots and moves", .graded("lesson 10"))
+  @Test("Every kind of write runs once, across snapshots and moves", .graded("lesson 10"))
   func retries() {
-    let values: [[UInt8]?] = [nil, [], [1]]
-    let writes: [StoreCommand] =
-      [.delete("a"), .put("a", []), .put("a", [1]), .append("a", [1])] + values.map { .compareAndSwap("a", $0, [1]) }
-    func commandToStore(_ value: [UInt8]?) -> StoreCommand { value.map { .put("a", $0) } ?? .delete("a") }
-
-    lab.examine(servers: 3) { cluster in
-      try cluster.install(version: 1, at: 1)
-      var executed: [(request: ShardRequest, reply: ShardReply)] = []
-      // Caller 1 sets up each value, and a new caller executes each write.
-      let cases = values.flatMap { value in writes.map { (value, $0) } }
-      for (caller, (value, write)) in zip(2..., cases) {
-        try cluster.expect(commandToStore(value).request(as: callID(1, caller)), at: 1, .done)
-        let request = write.request(as: callID(caller, 1 << 20))
-        executed.append((request, try cluster.send(request, toGroup: 1)))
-      }
-
-      // Move the shard back and forth with each value, and repeat all the writes after each move.
-      for (version, value) in zip(2..., values) {
-        let source = version.isMultiple(of: 2) ? 1 : 2
-        let destination = source == 1 ? 2 : 1
-        try cluster.expect(commandToStore(value).request(as: callID(1, 100 + version)), at: source, .done)
-        try moveThroughSnapshots(from: source, to: destination, version: version, in: &cluster)
-        let stored = ShardReply.result(StoreResult.value(value).bytes)
-        try cluster.expect(.getA, at: destination, stored, .safety(.handoff), "The shard has moved")
-        for (request, reply) in executed where !reply.isRefusal {
-          try cluster.expect(
-            request, at: destination, reply, .safety(.exactlyOnce), "The call has been executed before")
-          try cluster.expect(
-            .getA, at: destination, stored, .safety(.exactlyOnce), "`\(describe(request))` was repeated")
+    let writes: [StoreCommand] = [.delete("a"), .put("a", []), .append("a", [1]), .compareAndSwap("a", nil, [1])]
+    lab.checkingOnlySafety.examine(servers: 3) { cluster in
+      try setUp(&cluster)
+      for write in writes {
+        for next in [StoreCommand.delete("a"), .put("a", [2])] {
+          try cluster.runOnCopy { cluster in
+            let callIndex = try loseResponse(to: write, in: &cluster)
+            for command in [.get("a"), next] { try cluster.perform(command, by: 3) }
+            try moveThroughSnapshots(&cluster)
+            try retry(callIndex, in: &cluster)
+          }
         }
       }
     }
   }
 
-  /// Moves shard 1. Each group restarts from a snapshot after each of its steps.
-  private func moveThroughSnapshots(from source: Int, to destination: Int, version: Int, in cluster: inout Cluster)
-    throws
-  {
-    func restart(_ id: Int) throws {
-      try cluster.compact(ServerID(id + 1))
-      try cluster.restart(ServerID(id + 1))
-    }
-    try cluster.freeze(version: version, at: source)
-    try restart(source)
-    try cluster.transfer(from: source, to: destination, version: version)
-    for id in [source, destination] { try restart(id) }
+  /// Gives shard 1 to group 1.
+  private func setUp(_ cluster: inout Cluster) throws {
+    try cluster.setUp(withGroups: 1, 2)
+    if try cluster.maps().current.owners[1] != 1 { try cluster.perform(.move(shard: 1, to: 1)) }
   }
 
-  @Test("No call runs again after the duplicate tables have overflowed, in any order of callers", .graded("lesson 10"))
-  func fullTables() {
-    lab.examine(servers: 2) { cluster in
-      // The callers are a permutation of 1 to 112, more than a duplicate table can record.
-      let calls = (1...112).map { callID($0 * 37 % 113, 1) }
-      let writes = calls.map { StoreCommand.append("a", [120]).request(as: $0) }
-      var acceptedMaps: [(map: ShardMap, call: CallID)] = []
+  /// Cuts C2 off after its write has been executed, but before it has the result. Returns the index of that call.
+  private func loseResponse(to write: StoreCommand, in cluster: inout Cluster) throws -> Int {
+    let callIndex = cluster.submit(write)
+    _ = try cluster.intercept(in: callIndex) { if case .result? = $0.reply { true } else { false } }
+    cluster.connect(2, to: [])
+    return callIndex
+  }
 
-      try cluster.install(version: 1, at: 1)
-      _ = try cluster.answers(to: writes.map(\.bytes), at: 1)
-
-      // The directory has a duplicate table too, for Begin, the request that makes a map pending.
-      for _ in calls { _ = try cluster.register() }
-      for call in calls {
-        let nextMap = shardMap(version: acceptedMaps.count + 1, owners: "111111111111")
-        guard try cluster.send(.begin(nextMap, call), toGroup: directoryGroup) == .version(nextMap.version) else {
-          continue
-        }
-        try cluster.finishMap(nextMap.version)
-        acceptedMaps.append((nextMap, call))
-      }
-
-      let value = try cluster.send(.getA, toGroup: 1)
+  /// Moves shard 1 to group 2. The first mover fails after the freeze, and all groups restart from snapshots both then
+  /// and at the end.
+  private func moveThroughSnapshots(_ cluster: inout Cluster) throws {
+    func restartAll() throws {
       try cluster.compactAll()
       for id in cluster.servers { try cluster.restart(id) }
-      _ = try cluster.answers(to: writes.map(\.bytes), at: 1)
-      try cluster.expect(.getA, at: 1, value, .safety(.exactlyOnce), "112 callers repeated a write after a restart")
-      for (map, call) in acceptedMaps where try cluster.send(.begin(map, call), toGroup: directoryGroup) != .expired {
-        try cluster.expectRepeatedBegin(of: map, as: call, "The directory's table has overflowed")
+    }
+    let move = cluster.submit(.move(shard: 1, to: 2))
+    _ = try cluster.intercept(in: move) { if case .contents? = $0.reply { true } else { false } }
+    cluster.connect(1, to: [])
+    try restartAll()
+    try cluster.perform(.resume, by: 4)
+    try restartAll()
+  }
+
+  /// Lets C2 continue its call. For a while it reaches only the directory, and then only the shard's new owner too.
+  private func retry(_ callIndex: Int, in cluster: inout Cluster) throws {
+    cluster.connect(2, to: [1])
+    try cluster.run(for: .seconds(10))
+    cluster.connect(2, to: [1, 3])
+    try cluster.outcome(of: callIndex)
+    // New clients must not get the caller numbers of old ones.
+    try cluster.addClients(2)
+    for client in cluster.simulation.clients.ids.suffix(2) { try cluster.perform(.append("a", [3]), by: client) }
+    try cluster.expectNothingLost()
+  }
+
+  @Test("A move may stall before any request, which may arrive after the shard has returned", .graded("lesson 10"))
+  func stalledMoves() {
+    lab.checkingOnlySafety.examine(servers: 3) { cluster in
+      try setUp(&cluster)
+      try cluster.perform(.put("a", [1]))
+      let move = cluster.submit(.move(shard: 1, to: 2))
+      for _ in 1...12 {
+        guard let request = try cluster.intercept(in: move, where: { $0.request != nil }) else { return }
+        try cluster.runOnCopy { cluster in
+          cluster.connect(1, to: [])
+          // C3 learns the pending map, whereas C2 still has the old one.
+          for (command, client): (StoreCommand, ClientID) in [(.get("a"), 3), (.append("a", [2]), 3), (.get("a"), 2)] {
+            cluster.submit(command, by: client)
+            try cluster.run(for: .milliseconds(300))
+          }
+          try cluster.perform(.resume, by: 4)
+          try cluster.outcome(of: cluster.submit(.move(shard: 1, to: 1), by: 4))
+          try cluster.deliver(request)
+          try cluster.expectNothingLost()
+        }
+        try cluster.deliver(request)
       }
     }
+  }
 
-    lab.examine(servers: 1) { _ in
+  @Test("No call runs again after the duplicate table has overflowed", .graded("lesson 10"))
+  func fullTables() {
+    lab.checkingOnlySafety.examine(servers: 3) { cluster in
+      try setUp(&cluster)
+      let callIndex = try loseResponse(to: .append("a", [1]), in: &cluster)
+      // The key "m" is in shard 1 too. Its writers evict exactly C2's entry.
+      try cluster.addClients(CallID.maxCallers)
+      for number in 5..<5 + CallID.maxCallers { try cluster.perform(.delete("m"), by: ClientID(number)) }
+      try moveThroughSnapshots(&cluster)
+      try retry(callIndex, in: &cluster)
+    }
+
+    lab.examineAlone {
       try expectEndlessRetries(of: .admin(.move(shard: 1, to: 2)), answering: .done(ShardReply.expired.bytes))
     }
   }
@@ -125,4 +138,7 @@ struct Safety {
       try cluster.expectNothingLost()
     }
   }
+
+  @Test("An adversary that controls the network, the timers and the crashes does no harm", .graded("Figure 3"))
+  func adversary() { lab.attack([3: 8]) }
 }

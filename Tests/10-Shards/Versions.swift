@@ -124,7 +124,6 @@ struct Versions {
       // was since deleted. Other tests cover the steps that are nil here.
       let stale: [ShardReply?] = [.stale, .stale, .stale]
       try cluster.install(version: 2, at: 1)
-      useForeignInput("steps of a move that are out of place")
       try expect(SlotStatus(.serving, version: 2), [stale, [.ok, .rejected, .rejected], [.rejected, nil, .rejected]])
       try cluster.freeze(version: 4, at: 1)
       try expect(SlotStatus(.frozen, version: 4), [stale, [.rejected, nil, nil], [.rejected, .rejected, .rejected]])
@@ -180,7 +179,6 @@ struct Versions {
       // No correct client skips a version. These requests come last, so that accepting one hides no unsafe behavior.
       let third = shardMap(version: 3, owners: "222222222222")
       let fourth = shardMap(version: 4, owners: "111111111111")
-      useForeignInput("a map that skips a version")
       try cluster.expect(
         .begin(fourth, callID(4, 1)), at: directoryGroup, .conflict, .convention(.oneMap), "Version 3 does not exist")
       try cluster.expect(.begin(third, callID(4, 1)), at: directoryGroup, .version(3))

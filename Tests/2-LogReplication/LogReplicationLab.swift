@@ -5,8 +5,8 @@
 //   itself or `inject` messages in their name. Each event listed in `covering` must occur in at least one run.
 // - `lab.inspect` runs a component test, which calls one type directly. These tests are in `Parts`.
 // - The second argument of `require` classifies a failure, and names the rule that it violates
-//   (Notes/reference/rules.md). `.safety` means that a cluster could return a wrong result, and `.progress` that it
-//   could stall. `.convention` is a requirement of this course that is needed for neither.
+//   (Notes/reference/rules.md). `.safety` makes the harness search for harm, and `.progress` means that a cluster could
+//   stall. `.convention` is a requirement of this course that is needed for neither safety nor progress.
 // - `lab.enforcing` also checks the conventions of the given rules after every event. `conventions.require` checks a
 //   convention only if it is being enforced.
 // - `.graded` awards the points in points.txt, and cites the source of the rule, usually a section of the Raft paper.

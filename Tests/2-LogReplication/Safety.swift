@@ -2,7 +2,8 @@ import LabSuite
 import SafetyScenarios
 import Testing
 
-/// Safety checks that earn no points. Like any safety violation, a failure here caps the lab's grade. The `scenarios`
+/// Checks that earn no points. Harm caps the mark and a broken rule limits it, as in any other suite.
+/// The `scenarios`
 /// are in Tests/SafetyScenarios, because later labs run them too.
 @Suite("Safety")
 struct Safety {
@@ -13,7 +14,7 @@ struct Safety {
 
   @Test("Votes are granted and majorities are counted correctly in every case", .graded("§5.2, §5.4"))
   func quorums() {
-    scenarios.everyVoteRequest()
+    scenarios.everyCandidate()
     scenarios.everyClusterSize()
     // The leader's entries from an earlier term are ones that it created, received, or recovered after a restart.
     scenarios.everyOriginOfOldEntries()
@@ -23,5 +24,11 @@ struct Safety {
   func followers() { scenarios.everyLateRequest() }
 
   @Test("Any message can arrive late, twice, after a restart or after a reelection", .graded("§5.1"))
-  func oldMessages() { scenarios.oldMessages() }
+  func oldMessages() {
+    scenarios.oldMessages()
+    scenarios.everyLateAcknowledgment()
+  }
+
+  @Test("An adversary that controls the network, the timers and the crashes does no harm", .graded("Figure 3"))
+  func adversary() { lab.attack([3: 16, 5: 8, 4: 3, 2: 1]) }
 }

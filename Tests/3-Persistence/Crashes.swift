@@ -83,7 +83,7 @@ struct Crashes {
     "A server restarts from a partial write and can save new state", .graded("Figure 2"),
     arguments: [[1], [1, 2, 3]] as [ServerSet], [false, true])
   func everyPart(voters: ServerSet, endsInZeros: Bool) {
-    lab.examine(servers: voters.count, absent: voters) { _ in
+    lab.examineAlone {
       var files: Files = [:]
       for term: Term in [1, 2] {
         let firstSave = try startAndSave(term: term, from: files, voters: voters)
@@ -192,7 +192,7 @@ struct Crashes {
         !files.isEmpty, .safety(.durability),
         "Expected S2 to have saved the three committed entries, but it wrote no file.")
 
-      // This is thrown last, so that it cannot hide a safety violation in a later case.
+      // This is thrown last, so that it cannot hide a broken rule in a later case.
       var conventionViolation: Violation?
       for (file, bytes) in files.sorted(by: { $0.key < $1.key }) {
         for offset in stride(from: 0, to: bytes.count, by: 3) {

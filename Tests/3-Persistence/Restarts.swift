@@ -92,7 +92,7 @@ struct Restarts {
   func vote(knowsTerm: Bool) {
     lab.examine(servers: 3, absent: [1, 3], covering: .crash) { cluster in
       // If the server already knows the term, the vote is the only state that changes. `depose` moves it to term 1.
-      if knowsTerm { try cluster.depose(2) }
+      if knowsTerm { try cluster.raiseTerm(of: 2) }
       // S1 requests a vote in term 1, and S2 grants it.
       try cluster.inject(cluster.voteRequest(term: 1, last: .origin), from: 1, to: 2)
       try cluster.restart(2)

@@ -2,7 +2,7 @@ import LabSuite
 import SafetyScenarios
 import Testing
 
-/// Safety checks that earn no points. Like any safety violation, a failure here caps the lab's grade.
+/// Checks that earn no points. Harm caps the mark and a broken rule limits it, as in any other suite.
 ///
 /// A `CrashingRun` delivers events to a stub of a later lab's server that saves its state with the code under test. It
 /// crashes copies of that server, and checks what they recover.
@@ -76,4 +76,7 @@ struct Safety {
       try run.perform(.compactAll) { $0.compact(keeping: 0, data: Array(repeating: 7, count: 66_000)) }
     }
   }
+
+  @Test("An adversary that controls the network, the timers and the crashes does no harm", .graded("Figure 3"))
+  func adversary() { lab.attack([3: 16, 5: 4, 1: 4]) }
 }

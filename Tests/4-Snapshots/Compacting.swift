@@ -79,7 +79,7 @@ struct Compacting {
     "The snapshot threshold is the interval or the latest snapshot's size, whichever is larger", .graded("§7"),
     arguments: [20, 30], [0, 100, 400])
   func interval(entry: Int, snapshot: Int) {
-    lab.examine(servers: 1, absent: [1]) { _ in
+    lab.examineAlone {
       let settings = Settings(snapshots: SnapshotSettings(interval: 160))
       // This leader has no host, so the test handles its snapshot requests.
       var leader = try StandaloneLeader(settings: settings)
@@ -112,7 +112,7 @@ struct Compacting {
       try $0.proposeUnderFaults()
     }
 
-    lab.examine(servers: 1, absent: [1]) { _ in
+    lab.examineAlone {
       var leader = try StandaloneLeader(settings: frequentSnapshots)
       var applied = Index(1)
       for number in 1...40 {
@@ -140,7 +140,7 @@ struct Compacting {
 
   @Test("Entries recovered at startup count toward the next snapshot", .graded("§7"))
   func restart() {
-    lab.examine(servers: 1, absent: [1]) { _ in
+    lab.examineAlone {
       let savedState = PersistentState(term: 1, entries: entries([Term](repeating: 1, count: 8)))
       var server = try lab.start(
         2, in: Configuration(voters: [1, 2, 3]), settings: frequentSnapshots, from: DiskImage(savedState: savedState)
@@ -176,7 +176,7 @@ struct Compacting {
 
   @Test("A server requests another snapshot if the host never delivers one", .graded("§7"))
   func again() {
-    lab.examine(servers: 1, absent: [1]) { _ in
+    lab.examineAlone {
       var leader = try StandaloneLeader(settings: frequentSnapshots)
       var requestedIndexes: [Index] = []
       for number in 1...60 {
@@ -186,7 +186,8 @@ struct Compacting {
         requestedIndexes.count >= 5, .convention(.compaction),
         """
         The leader committed 60 commands with a snapshot interval of 150 bytes, and the host \
-        ignored its snapshot requests. Expected at least five requests, but got requests only at indexes \(requestedIndexes).
+        ignored its snapshot requests. Expected at least five requests, but got requests only at \
+        indexes \(requestedIndexes).
         """,
         advice: "Check which entries are counted, the threshold in bytes, and when the byte count is reset.")
     }

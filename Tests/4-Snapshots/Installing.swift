@@ -75,7 +75,6 @@ struct Installing {
   func leaderIsGone() {
     scenarios.examineInstallation(chunkSize: 16) { cluster, chunks in
       guard let initialServer = cluster.simulation.server(2) else { return }
-      useForeignInput("a snapshot in several chunks")
 
       // The two copies receive the same messages with different data, so they differ only if they retain that data.
       let servers = [UInt8(1), 2].map { byte in

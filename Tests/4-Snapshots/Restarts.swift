@@ -28,8 +28,8 @@ struct Restarts {
       try require(
         cluster.applied(id) >= cluster.base(id).index, .safety(.compaction),
         """
-        \(id) restarted \(context). Expected its state machine to have reached the log's base, \(cluster.base(id)), but \
-        it is at index \(cluster.applied(id)).
+        \(id) restarted \(context). Expected its state machine to have reached the log's base, \(cluster.base(id)), \
+        but it is at index \(cluster.applied(id)).
         """)
     }
   }
@@ -191,8 +191,8 @@ struct Restarts {
     durableLab.examine(servers: 3, absent: [1, 2, 3], settings: manualSnapshots, covering: .crash, .restart) {
       cluster in
       let snapshot = try snapshotForS2(&cluster)
-      // `depose` moves S2 to term 1 in advance, so the snapshot is all that it has to save.
-      try cluster.depose(2)
+      // `raiseTerm` moves S2 to term 1 in advance, so the snapshot is all that it has to save.
+      try cluster.raiseTerm(of: 2)
 
       for effectCount in 0...10 {
         var copy = cluster

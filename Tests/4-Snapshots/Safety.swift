@@ -2,7 +2,7 @@ import LabSuite
 import SafetyScenarios
 import Testing
 
-/// Safety checks that earn no points. A violation here limits the lab's grade, as it does in any other suite.
+/// Checks that earn no points. Harm caps the mark and a broken rule limits it, as in any other suite.
 @Suite("Safety")
 struct Safety {
   private let scenarios = Scenarios(lab.checkingOnlySafety)
@@ -15,18 +15,17 @@ struct Safety {
 
   @Test("Votes are granted and majorities are counted correctly in every case", .graded("§5.2, §5.4"))
   func quorums() {
-    scenarios.everyVoteRequest()
+    scenarios.everyCandidate()
     scenarios.everyClusterSize()
     // The leader's entries from an earlier term are ones that it created, received, or recovered after a restart.
     scenarios.everyOriginOfOldEntries()
   }
 
-  @Test("A follower in any state handles every snapshot and request safely, twice", .graded("§7, Figure 13"))
+  @Test("A follower handles every snapshot and request safely, early or late", .graded("§7, Figure 13"))
   func followers() {
-    scenarios.everyFollowerState(withConfigurations: false)
     scenarios.everyLateRequestAfterCompaction()
+    scenarios.snapshotBehindLog()
     scenarios.everyInterruptedTransfer()
-    scenarios.emptySnapshot()
     // Each of a follower's replies in turn is delayed until the leader has repaired its log.
     scenarios.everyDelayedRepairReply()
   }
@@ -36,9 +35,16 @@ struct Safety {
     // An origin is a way to get state: receiving entries, taking or installing a snapshot, or restarting.
     scenarios.everyOrigin()
     scenarios.outdatedCompactions()
+    scenarios.overtakenSnapshot()
   }
 
   /// The scenario records messages and delivers them again later. `work` adds a snapshot transfer to them.
   @Test("Any message can arrive late, twice, after a restart or after a reelection", .graded("§5.1"))
-  func oldMessages() { scenarios.oldMessages(work: { recorder, cluster in try recorder.sendSnapshot(in: &cluster) }) }
+  func oldMessages() {
+    scenarios.everyLateAcknowledgmentAfterCompaction()
+    scenarios.oldMessages(work: { recorder, cluster in try recorder.sendSnapshot(in: &cluster) })
+  }
+
+  @Test("An adversary that controls the network, the timers and the crashes does no harm", .graded("Figure 3"))
+  func adversary() { durableLab.attack([3: 20, 5: 8]) }
 }

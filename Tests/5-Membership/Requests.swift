@@ -33,7 +33,7 @@ struct Requests {
   @Test(
     "Only the leader accepts a change and starts replicating to the new server", .graded("§6"))
   func accepted() {
-    lab.examine(servers: 1, absent: [1]) { _ in
+    lab.examineAlone {
       var leader = try startServer(1, in: voters([1]))
       if !leader.status.isLeader { _ = leader.timerFired(.election) }
       _ = leader.propose(command("first"))

@@ -179,7 +179,7 @@ struct Restarts {
 
   @Test("resetPeers appends the configuration in a new term and starts an election", .graded("braft: reset_peers"))
   func declared() {
-    lab.examine(servers: 1, absent: [1]) { _ in
+    lab.examineAlone {
       let log = [Entry(term: 4, .configuration(voters([1, 2, 3]))), Entry(term: 4, .command([1]))]
       let disk = DiskImage(savedState: PersistentState(term: 4, entries: log))
       let initialServer = try lab.start(1, in: .none, from: disk).server

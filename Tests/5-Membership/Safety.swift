@@ -2,7 +2,7 @@ import LabSuite
 import SafetyScenarios
 import Testing
 
-/// Safety checks that earn no points. A violation here limits the lab's grade, as it does in any other suite.
+/// Checks that earn no points. Harm caps the mark and a broken rule limits it, as in any other suite.
 @Suite("Safety")
 struct Safety {
   private let scenarios = Scenarios(lab.checkingOnlySafety)
@@ -18,19 +18,18 @@ struct Safety {
 
   @Test("Votes are granted and majorities are counted correctly in every case", .graded("§5.2, §5.4"))
   func quorums() {
-    scenarios.everyVoteRequest()
+    scenarios.everyCandidate()
     scenarios.everyClusterSize()
     // An origin is how a server got its state: it created it, received it, or recovered it from disk.
     scenarios.everyOriginOfOldEntries()
     scenarios.everyStageOfChange()
   }
 
-  @Test("A follower in any state handles every snapshot and request safely, twice", .graded("§7, Figure 13"))
+  @Test("A follower handles every snapshot and request safely, early or late", .graded("§7, Figure 13"))
   func followers() {
-    scenarios.everyFollowerState(withConfigurations: true)
     scenarios.everyLateRequestAfterCompaction()
+    scenarios.snapshotOverChange()
     scenarios.everyInterruptedTransferOrChange()
-    scenarios.emptySnapshot()
     scenarios.everyDelayedRepairReply()
   }
 
@@ -42,10 +41,14 @@ struct Safety {
 
   @Test("Any message can arrive late, twice, after a restart or after a reelection", .graded("§5.1"))
   func oldMessages() {
+    scenarios.everyLateAcknowledgmentAfterCompaction()
     scenarios.oldMessages(work: { replay, cluster in
       // `replay` records the messages of these steps, and later delivers them again.
       try replay.sendSnapshot(in: &cluster)
       try replay.removeAndAdd(in: &cluster)
     })
   }
+
+  @Test("An adversary that controls the network, the timers and the crashes does no harm", .graded("Figure 3"))
+  func adversary() { lab.attack([5: 16, 4: 8, 3: 4]) }
 }

@@ -43,7 +43,7 @@ struct Votes {
 
   @Test("Only an eligible server starts an election when its timer expires", .graded("Thesis §4.2.2"))
   func electionTimer() {
-    lab.examine(servers: 1, absent: [1]) { _ in
+    lab.examineAlone {
       try expectOnlyEligibleServersStartElections()
       try expectSoleVoterHandlesTimers()
     }

@@ -3,7 +3,7 @@ import KeyValue
 import Vocabulary
 
 extension Check {
-  /// Categorizes an unexpected answer. Only a wrong result is a safety violation. When sessions expire and which
+  /// Categorizes an unexpected answer. Only a wrong result is a broken rule. When sessions expire and which
   /// results are cached are conventions, which other designs may choose differently.
   ///
   /// - Parameter result: the command's true result, if `expected` omits it because it was too large to cache.

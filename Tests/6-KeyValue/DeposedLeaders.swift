@@ -109,7 +109,7 @@ struct DeposedLeaders {
     "A deposed leader answers requests committed by its successor and fails the rest", .graded("§8"))
   func committedByTheNext() {
     // The test drives a server of its own, so none of the cluster's servers is started.
-    lab.examine(servers: 3, absent: [1, 2, 3]) { _ in
+    lab.examineAlone {
       // S2 has entries 2 and 3. A single message both commits them and tells S1 that S2 is the leader.
       let redirects = [Response.Answer](repeating: .redirected(to: 2), count: 6)
       try expect(

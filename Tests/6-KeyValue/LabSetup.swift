@@ -4,6 +4,7 @@ import LabSuite
 import Linearizability
 import Membership
 import Persistence
+import Schedules
 import Simulator
 import StoreHistory
 import Vocabulary
@@ -13,14 +14,28 @@ typealias StoreServer = ServiceServer<Store, ReconfigurableServer>
 
 /// The test harness for this lesson. `Submitted` stands for the server under test.
 let lab = Lab<Submitted<StoreServer>>(lesson: 6).describing(with: Wording().forStore)
-  .checkingHistory { try $0.expectLinearizable(within: $1) }
+  .checkingHistory { try $0.expectLinearizable(within: $1) }.serving(storeUsers())
 
 /// The test harness for servers that write their persistent state to disk.
 let durableLab = Lab<Submitted<KeyValueServer>>(lesson: 6).describing(with: Wording().forStore)
-  .checkingHistory { try $0.expectLinearizable(within: $1) }
+  .checkingHistory { try $0.expectLinearizable(within: $1) }.serving(storeUsers())
 
 /// The client under test.
 typealias SubmittedClient = Submitted<StoreServer>.Client
+
+/// The clients that an adversary directs. They use the key "a", as most scenarios do.
+private func storeUsers<Server: Service>() -> Users<Server> where Server.Client == SubmittedClient {
+  let get = StoreCommand.get("a")
+  let cases = smallCases(key: "b").map(\.command)
+  // The final value shows whether each append ran once. The other key meets the edge cases of every command.
+  let workload: Workload = { _, count, random in
+    guard random.chance(0.7) else { return random.element(of: cases)?.bytes }
+    return random.chance(0.8) ? StoreCommand.append("a", bytes("\(count) ")).bytes : get.bytes
+  }
+  return Users(workload: workload, finalCommands: [get.bytes, StoreCommand.get("b").bytes]) { cluster in
+    SubmittedClient(of: cluster.servers, cluster.simulation.settings.service)
+  }
+}
 
 /// Settings that make servers compact their logs very often.
 let compacting = Settings(snapshots: SnapshotSettings(interval: 1500, chunkSize: 128))

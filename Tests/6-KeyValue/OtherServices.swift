@@ -263,7 +263,6 @@ struct OtherServices {
       ]
       for (offset, name) in tracked(events.map { $0.name }.enumerated()) {
         let number = UInt64(offset) + 1
-        if offset == events.count - 1 { useForeignInput("an entry that the service did not write") }
         submit(Request(number: number, .open), to: &server)
         let answers = events[offset].deliver(&server).responses.map { $0.response.answer }
         try require(
@@ -334,7 +333,6 @@ struct OtherServices {
       let metadata = SnapshotMetadata(last: last, configuration: Configuration(voters: [1, 2]))
       let data = try ScriptedService.snapshot(of: Register.unreadable)
       let chunk = InstallSnapshot(term: 2, snapshot: metadata, offset: 0, data: data, isLast: true)
-      useForeignInput("a snapshot that the state machine cannot decode")
       _ = server.receive(.installSnapshot(chunk), from: 2)
       guard case .failed? = server.machine.events.first else {
         throw Violation(

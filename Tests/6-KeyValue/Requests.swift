@@ -147,7 +147,6 @@ struct Requests {
         StoreCommand.get(String(repeating: "ü", count: longestKey.count / 2 + 1)).bytes,
       ]
 
-      useForeignInput("bytes that are not a command")
       for (offset, command) in invalidCommands.enumerated() {
         let number = UInt64(offset + 2)
         try cluster.send(.command(command, in: session), number: number, to: leader)
@@ -216,7 +215,8 @@ struct Requests {
     }
   }
 
-  /// Checks that a command that got "busy" or a redirect changes no state, so that its retry is executed as a new command.
+  /// Checks that a command that got "busy" or a redirect changes no state, so that its retry is executed as a new
+  /// command.
   private func expectRetrySucceeds(at leader: ServerID, in cluster: inout CheckedCluster<Submitted<StoreServer>>) throws
   {
     let session = try cluster.openSession(at: leader, by: 6)
@@ -298,7 +298,6 @@ struct Requests {
 
     lab.examine(servers: 3) { cluster in
       let leader = try cluster.awaitLeader()
-      useForeignInput("entries that the service did not write, and a session that was never opened")
       for _ in 1...8 { try cluster.commit(command("x")) }
       let answer = try cluster.answer(to: .put("a", [1]), number: 2, in: 77, of: leader)
       try require(
@@ -334,7 +333,7 @@ struct Requests {
   @Test("All servers use the session limits recorded in the log by the leader", .graded("thesis §6.3"))
   func limitsOfTheLeader() {
     // The test drives servers of its own, so none of the cluster's servers is started.
-    lab.examine(servers: 2, absent: [1, 2]) { _ in
+    lab.examineAlone {
       var pair = try ServerPair(
         Settings(service: ServiceSettings(sessions: SessionLimits(count: 2, resultSize: 0))),
         Settings(service: ServiceSettings(sessions: SessionLimits(count: 7))))

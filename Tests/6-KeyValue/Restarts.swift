@@ -225,12 +225,7 @@ struct Restarts {
       let snapshot = Snapshot(
         SnapshotMetadata(last: LogPosition(term: 1, index: 4), configuration: Configuration(voters: [1])), data: [1, 2])
       let disk = DiskImage(savedState: PersistentState(term: 1, snapshot: snapshot))
-      // A trap also keeps the server from starting with the wrong state, so the input is declared foreign during
-      // `boot`: a trap there counts only as a broken convention.
-      let result = withIsolatedInput {
-        useForeignInput("a malformed snapshot")
-        return Result { try StoreServer.boot(1, in: Configuration(voters: [1]), settings: Settings(), from: disk) }
-      }
+      let result = Result { try StoreServer.boot(1, in: Configuration(voters: [1]), settings: Settings(), from: disk) }
 
       if case .failure(let error) = result {
         return try require(

@@ -7,7 +7,7 @@ import Simulator
 import Testing
 import Vocabulary
 
-/// Safety checks that earn no points. Like any safety violation, a failure here limits the lab's grade.
+/// Checks that earn no points. Harm caps the mark and a broken rule limits it, as in any other suite.
 @Suite("Safety")
 struct Safety {
   private let scenarios = Scenarios(lab.checkingOnlySafety)
@@ -16,15 +16,7 @@ struct Safety {
   func elections() { scenarios.inheritedElections() }
 
   @Test("Lab 2's replication is still safe", .graded("§5.3, §5.4"))
-  func replication() {
-    // Those scenarios fill the log directly. A service that traps on such entries stops here, where the input
-    // is declared foreign, so that the trap does not count as a safety violation.
-    scenarios.lab.examine(servers: 1) { cluster in
-      useForeignInput("entries that the service did not write")
-      for text in ["", "a", "c1", "1.1", "first"] { try cluster.commit(command(text)) }
-    }
-    scenarios.inheritedReplication()
-  }
+  func replication() { scenarios.inheritedReplication() }
 
   @Test("Every command has the right effect on every value, twice, and after a snapshot", .graded("lesson 6"))
   func commands() {
@@ -128,8 +120,8 @@ struct Safety {
 
   @Test("A retry never runs again, whatever its result was and whether or not that was cached", .graded("thesis §6.3"))
   func retries() {
-    for resultSize in [0, 1, 100] {
-      scenarios.lab.examine(servers: 1) { _ in
+    lab.inspect {
+      for resultSize in [0, 1, 100] {
         var initialServer = try SoleServer<Submitted<StoreServer>>(SessionLimits(resultSize: resultSize))
         let session = try initialServer.openSession()
         let otherSession = try initialServer.openSession()
@@ -170,7 +162,7 @@ struct Safety {
 
   @Test("A snapshot replaces all of a server's state, whatever that was", .graded("§7, thesis §6.3"))
   func snapshots() {
-    scenarios.lab.examine(servers: 1) { _ in
+    lab.inspect {
       // A leader's log with a snapshot after each request. A follower applies the log up to one snapshot, and then
       // installs a later one.
       let leaderRecord = try ServiceHistory()
@@ -182,8 +174,11 @@ struct Safety {
 
   @Test("No sequence of timeouts and responses makes the client repeat a command or misreport it", .graded("§8"))
   func clientEvents() {
-    scenarios.lab.examine(servers: 1) { _ in
+    lab.inspect {
       for attempts in [1, 2, nil] { try PendingCall(attempts: attempts).tryEverySequence(ofLength: 3) }
     }
   }
+
+  @Test("An adversary that controls the network, the timers and the crashes does no harm", .graded("Figure 3"))
+  func adversary() { lab.auditing(.service).attack([3: 12, 1: 20]) }
 }

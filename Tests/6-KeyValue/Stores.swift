@@ -164,7 +164,6 @@ struct Stores {
         advice:
           "Check that every key and value is decoded as it was encoded, and that keys are written in a fixed order.")
 
-      useForeignInput("a truncated snapshot")
       try require(
         (try? Store(serialized: Array(store.serialized.dropLast()))) == nil, .convention(.serviceSnapshot),
         "Expected `init(serialized:)` to throw on truncated bytes, but it returned a store.",
@@ -196,7 +195,6 @@ struct Stores {
         [[6], [1, 0, 0, 0, 97], [1, 0, 0, 0, 1]], [[5], [1, 0, 0, 0, 97], [0, 0, 0, 0], [1, 0, 0, 0, 1]],
         [[5], [1, 0, 0, 0, 97], [2, 0, 0, 0, 1, 2], [0, 0, 0, 0]],
       ]
-      useForeignInput("bytes that are not a command")
       for (command, fields) in tracked(zip(commands, expectedFields)) {
         let valueNames = fields.count == 4 ? ["the expected value", "the new value"] : ["the value"]
         try expect(command.bytes, of: describe(command), toBe: fields, named: ["the kind", "the key"] + valueNames)

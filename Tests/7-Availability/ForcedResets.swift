@@ -22,7 +22,6 @@ struct ForcedResets {
       try cluster.run(for: .milliseconds(100))
       let term = cluster.term(leader)
 
-      useForeignInput("`resetPeers` in a healthy cluster")
       for id in cluster.servers {
         let answer = try cluster.resetPeers(to: [id], at: id)
         try require(

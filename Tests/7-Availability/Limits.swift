@@ -153,7 +153,7 @@ struct Limits {
 
   @Test("A partially received snapshot is discarded when its leader's term ends", .graded("Figure 13"))
   func halfReceived() {
-    lab.examine(servers: 3, absent: [1, 2, 3]) { _ in
+    lab.examineAlone {
       try lab.expectDiscardsPartialSnapshot(lab.start(1, in: voters([1, 2, 3])).server, 1)
     }
   }

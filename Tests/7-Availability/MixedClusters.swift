@@ -13,7 +13,6 @@ struct MixedClusters {
   @Test("A cluster elects leaders during a rolling upgrade", .graded("Thesis §9.6"), arguments: [3, 4, 5])
   func elections(servers: Int) {
     lab.examine(servers: servers, seeds: 10, covering: .preVote, .crash) { cluster in
-      useForeignInput("servers of lab 5 in the same cluster")
       for number in 1...3 {
         try cluster.commit(command(number))
         guard let leader = cluster.leader else { continue }
@@ -30,7 +29,6 @@ struct MixedClusters {
     .graded("Mixed clusters"))
   func onlyCandidate() {
     lab.examine(servers: 4, voters: [1, 2, 4], seeds: 10, covering: .preVote, .election) { cluster in
-      useForeignInput("servers of lab 5 in the same cluster")
       try cluster.awaitReadyLeader()
 
       // S1 implements PreVote, but S2 and S4 do not. Only S1 and S4 store the last command, and then S4 crashes.

@@ -179,7 +179,7 @@ struct PreVotes {
   @Test(
     "A server still uses PreVote after it refuses a candidate and then follows it as leader", .graded("Thesis §9.6"))
   func refusedLeader() {
-    lab.examine(servers: 3, absent: [1, 2, 3]) { _ in
+    lab.examineAlone {
       let log = [Entry(term: 1, .configuration(voters([1, 2, 3]))), Entry(term: 1, .noop)]
       let disk = DiskImage(savedState: PersistentState(term: 1, entries: log))
       var server = try lab.start(3, in: .none, from: disk).server

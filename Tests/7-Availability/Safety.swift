@@ -5,7 +5,8 @@ import Simulator
 import Testing
 import Vocabulary
 
-/// Safety checks that earn no points. A violation still caps the lab's grade, as it does in any other suite. The
+/// Checks that earn no points. Harm caps the mark and a broken rule limits it, as in any other suite.
+/// The
 /// scenarios are in the module `SafetyScenarios`, which all labs share.
 @Suite("Safety")
 struct Safety {
@@ -25,23 +26,20 @@ struct Safety {
 
   @Test("Votes are granted and majorities are counted correctly in every case", .graded("§5.2, §5.4"))
   func quorums() {
-    scenarios.everyVoteRequest([Message.requestVote, Message.requestVoteInTransfer])
+    scenarios.everyCandidate()
     scenarios.everyClusterSize()
     // The leader has created, received or recovered the entries of an earlier term.
     scenarios.everyOriginOfOldEntries()
     scenarios.everyStageOfChange()
-    let withLearners = voters([1, 2, 3], learners: [4, 5])
-    scenarios.everyQuorum(in: [withLearners])
-    scenarios.everyQuorum(in: [withLearners, Configuration(groups: [[1, 2, 3], [1]], learners: [2, 3, 4, 5])])
+    scenarios.everyQuorum(of: [1, 2, 3], during: .setLearners([4, 5]))
+    scenarios.everyQuorum(of: [1, 2, 3], during: .setLearners([4, 5]), .setLearners([2, 3, 4, 5]))
   }
 
-  @Test("A follower in any state handles every snapshot and request safely, twice", .graded("§7, Figure 13"))
+  @Test("A follower handles every snapshot and request safely, early or late", .graded("§7, Figure 13"))
   func followers() {
-    scenarios.everyFollowerState(withConfigurations: true)
     scenarios.everyLateRequestAfterCompaction()
     // These transfers are of snapshots, and a repair replaces a follower's conflicting entries.
     scenarios.everyInterruptedTransferOrChange()
-    scenarios.emptySnapshot()
     scenarios.everyDelayedRepairReply()
   }
 
@@ -57,6 +55,7 @@ struct Safety {
 
   @Test("Any message can arrive late, twice, after a restart or after a reelection", .graded("§5.1"))
   func oldMessages() {
+    scenarios.everyLateAcknowledgmentAfterCompaction()
     scenarios.oldMessages { cluster in
       // Also check, after every event, the rules on which lab 8's leases depend.
       cluster.auditors.append(LeaseRules())
@@ -73,7 +72,6 @@ struct Safety {
   func stickiness() {
     // The promise is to ignore candidates for the minimum election timeout after acknowledging a request.
     scenarios.everyAcknowledgment()
-    scenarios.everyAcknowledgmentOfRepair()
   }
 
   @Test("No request or failed transfer lets a server bypass lab 8's leases", .graded("Thesis §3.10, §6.4.1"))
@@ -138,7 +136,10 @@ struct Safety {
   private func reelectLeader(in cluster: inout Cluster) throws {
     cluster.dropAll()
     try cluster.depose(1)
-    try cluster.startTerm(of: 1, with: [2, 3])
+    guard try cluster.attemptElections(of: 1, with: [2, 3]) else { return }
     try cluster.run(for: .milliseconds(60))
   }
+
+  @Test("An adversary that controls the network, the timers and the crashes does no harm", .graded("Figure 3"))
+  func adversary() { lab.attack([5: 16, 4: 8, 3: 4]) }
 }

@@ -50,8 +50,8 @@ extension CheckedCluster where Server: Service {
   mutating func sendRead(
     number: UInt64, at server: ServerID, _ consistency: ReadConsistency? = .linearizable
   ) throws -> Step {
-    // The command is in session 1.
-    let get = Request.Call.command(StoreCommand.get("a").bytes, in: 1)
+    // A read without a consistency level may go through the log, so it uses session 1.
+    let get = Request.Call.command(StoreCommand.get("a").bytes, in: consistency == nil ? 1 : .zero)
     return try send(Request(number: number, get, consistency: consistency), from: reader, to: server)
   }
 

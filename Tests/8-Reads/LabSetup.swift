@@ -5,6 +5,7 @@ import LabSuite
 import Linearizability
 import Persistence
 import Reads
+import Schedules
 import Simulator
 import StoreHistory
 import Vocabulary
@@ -15,11 +16,11 @@ typealias StoreServer = ReadingServer<Store, AvailableServer>
 /// The test harness for this lesson. Its reports decode the store's commands, and it can shrink a run whose history is
 /// not linearizable.
 let lab = Lab<Submitted<StoreServer>>(lesson: 8).describing(with: Wording().forStore)
-  .checkingHistory { try $0.expectLinearizable(within: $1) }
+  .checkingHistory { try $0.expectLinearizable(within: $1) }.serving(storeUsers())
 
 /// The test harness for servers that write their persistent state to disk.
 let durableLab = Lab<Submitted<Durable<StoreServer>>>(lesson: 8).describing(with: Wording().forStore)
-  .checkingHistory { try $0.expectLinearizable(within: $1) }
+  .checkingHistory { try $0.expectLinearizable(within: $1) }.serving(storeUsers())
 
 /// A cluster of this lesson's servers. `Submitted` marks the code under test, which the grader runs in a separate
 /// process.
@@ -27,6 +28,13 @@ typealias Cluster = CheckedCluster<Submitted<StoreServer>>
 
 /// The client under test.
 typealias SubmittedClient = Submitted<StoreServer>.Client
+
+/// The clients that an adversary directs. They write new values to the key "a", and read it.
+private func storeUsers<Server: Service>() -> Users<Server> where Server.Client == SubmittedClient {
+  Users(workload: { _, count, random in random.chance(0.7) ? put("\(count)") : get }, finalCommands: [get], read: get) {
+    SubmittedClient(of: $0.servers, $0.simulation.settings.service)
+  }
+}
 
 /// Client settings with short retry timeouts, so that a client tries another server before an isolated leader steps
 /// down.

@@ -280,12 +280,14 @@ struct LeaderReading {
       // On a copy of the cluster, the remaining follower requests a read index: the index up to which it must apply the
       // log before it answers. The three IDs add up to 6.
       let follower = ServerID(6 - leader.number - successor.number)
-      let request = ReadIndex(term: cluster.term(successor), read: ReadID(client: reader, number: 2))
       var copy = cluster
-      var step: Step? = try copy.inject(.readIndex(request), from: follower, to: successor)
+      try copy.fire(.heartbeat, of: successor)
+      try copy.deliver(.appendEntries, from: successor, to: follower)
+      copy.drop(.appendEntriesReply)
+      var step: Step? = try copy.sendRead(number: 2, at: follower)
       while let currentStep = step {
         for case (.readIndexReply(let reply), _) in currentStep.sent {
-          try require(
+          try copy.conventions.require(
             reply.index.intValue >= cluster.committed.count, .safety(.readIndex),
             """
             \(leader) committed index \(cluster.committed.count) and crashed. Expected its successor, \(successor), to \

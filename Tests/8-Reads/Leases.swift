@@ -84,14 +84,15 @@ struct Leases {
   private func expectNoRenewal(by follower: ServerID, of leader: ServerID, _ original: Cluster) throws {
     try original.expectNoLeaseForFollowers(at: leader, "The lease of \(leader) has expired")
     var cluster = original
+    cluster.reconnect()
     try cluster.fire(.heartbeat, of: leader)
     cluster.drop(.appendEntries)
 
-    for case .confirmLeadership(let request) in cluster.inFlight(.confirmLeadership).map(\.message) {
+    for request in cluster.inFlight(.confirmLeadership) where request.receiver == follower {
       // A design in which the request does start it may renew the lease.
-      let step = try cluster.inject(.confirmLeadership(request), from: leader, to: follower)
+      let step = try cluster.deliver(request)
       for case .arm(Timer("stickiness"), _) in step.effects where cluster.conventions != .all { return }
-      try cluster.inject(.confirmLeadershipReply(request.reply(in: request.term)), from: follower, to: leader)
+      try cluster.deliverAll(.confirmLeadershipReply)
     }
     try cluster.expectNoLeaseForFollowers(
       at: leader, "The lease of \(leader) has expired, and \(follower) has answered only a ConfirmLeadership since")
@@ -147,7 +148,7 @@ struct Leases {
       for requestedTarget in [target, nil] {
         // The target lacks an entry, so the leader cannot send TimeoutNow yet.
         var copy = cluster
-        try copy.propose([], to: leader)
+        try copy.append("c", at: leader)
         try copy.transferLeadership(to: requestedTarget, at: leader)
         let context = "\(leader) has accepted a transfer to \(requestedTarget?.description ?? "the best voter")"
         try copy.conventions.requireIfStrict(
@@ -203,7 +204,7 @@ struct Leases {
       try cluster.deliverAll(.appendEntriesReply)
 
       if let index = cluster.immediateReadIndex(at: successor) {
-        try require(
+        try cluster.conventions.require(
           index.intValue >= cluster.committed.count, .safety(.lease),
           """
           Index \(cluster.committed.count) is committed. Expected the new leader, \(successor), to send a read index \
@@ -224,22 +225,28 @@ struct Leases {
     arguments: [false, true])
   func otherTerms(isRefusal: Bool) {
     lab.examine(servers: 3, seeds: 2, settings: withLeases, covering: .partition) { cluster in
-      for id in cluster.servers { try cluster.depose(id, in: 1) }
       let leader = try cluster.writeOldValueAndAwaitLeader()
       let follower = ServerID(leader.number % 3 + 1)
+      // After a long term, a request has a higher number than any in the leader's next term.
+      try cluster.run(for: .seconds(2))
+      try cluster.fire(.heartbeat, of: leader)
+      let request = try cluster.intercept(.appendEntries, from: leader, to: follower)
+      try cluster.deliver(request)
+      var reply = try cluster.intercept(.appendEntriesReply, from: follower, to: leader)
+      try cluster.reelect(leader, after: follower)
       try cluster.delayQuorumCheck(of: leader)
+      // When a follower refuses a request from an earlier term, the reply has the current term but the old request's
+      // number.
+      if isRefusal {
+        cluster.drop(.appendEntriesReply)
+        try cluster.deliver(request)
+        reply = try cluster.intercept(.appendEntriesReply, from: follower, to: leader)
+      }
+
       cluster.isolate(leader)
       try cluster.run(for: .milliseconds(200))
       guard try cluster.reached(cluster.leads(leader), "\(leader) to remain the leader") else { return }
-
-      // When a follower refuses a request from an earlier term, the reply has the current term but the old request's
-      // number.
-      let reply =
-        isRefusal
-        ? cluster.appendReply(.refused, term: cluster.term(leader), number: 1000)
-        : cluster.appendReply(.matched(through: .zero), term: 1, number: 1000)
-      // The wrapped server of lab 7 sends both replies, whatever the design of this lab.
-      try cluster.deliver(copyOf: reply, from: follower, to: leader)
+      try cluster.deliver(reply)
 
       let step = try cluster.sendRead(number: 1, at: leader)
       let replyDescription = isRefusal ? "a rejection of a request" : "a reply"
@@ -375,7 +382,7 @@ extension Cluster {
 
   /// Checks that a leader without a usable lease does not answer a follower's ReadIndex immediately either.
   fileprivate func expectNoLeaseForFollowers(at leader: ServerID, _ context: String) throws {
-    try require(
+    try conventions.require(
       immediateReadIndex(at: leader) == nil, .safety(.lease),
       "\(context). Expected it not to answer a follower's ReadIndex immediately, but it did.",
       advice: "A follower's read needs the same checks as a read from the leader's own client.")

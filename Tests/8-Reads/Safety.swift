@@ -9,7 +9,7 @@ import Simulator
 import Testing
 import Vocabulary
 
-/// Safety checks that earn no points. A violation still caps the lab's grade, as it does in any other suite.
+/// Checks that earn no points. Harm caps the mark and a broken rule limits it, as in any other suite.
 @Suite("Safety")
 struct Safety {
   private let scenarios = Scenarios(lab.checkingOnlySafety)
@@ -79,8 +79,8 @@ struct Safety {
   func restarts() {
     // The promise is to ignore candidates for the minimum election timeout after acknowledging a heartbeat.
     // The leader may use leases even if the restarted server's own settings do not.
-    for settings in [withLeases, Settings()] {
-      scenarios.everyAcknowledgment(restarts: true, settings: settings) { _ in
+    for (joins, settings) in [(false, withLeases), (true, Settings())] {
+      scenarios.everyAcknowledgment(restarts: true, joins: joins, settings: settings) { _ in
         var cluster = Cluster(of: 3, settings: withLeases, seed: 1)
         cluster.conventions = lab.conventions
         return try cluster.usesLeases()
@@ -100,7 +100,8 @@ struct Safety {
             for secondServer: ServerID in [1, 2] {
               try cluster.checkSafetyOnCopy { try readAgain(at: secondServer, after: firstServer, in: &$0) }
             }
-            for id: ServerID in [1, 2] { try cluster.checkSafetyOnCopy { try $0.depose(id) } }
+            try cluster.checkSafetyOnCopy { try $0.depose(1) }
+            try cluster.checkSafetyOnCopy { try $0.campaign(2) }
             try cluster.run(for: .milliseconds(2))
           }
         }
@@ -112,12 +113,13 @@ struct Safety {
   private func readAgain(at id: ServerID, after firstServer: ServerID, in cluster: inout Cluster) throws {
     let delayedMessages = cluster.simulation.world.inFlight
     cluster.dropAll()
-    try cluster.accept(command("new"), by: 1)
+    try cluster.append("new", at: 1)
     try cluster.commitLog(of: 1, with: [3])
     cluster.drop(.appendEntries)
 
     try cluster.sendRead(number: 2, at: id)
-    try cluster.send(Request(number: 1, .command(get, in: 1), consistency: .linearizable), from: ClientID(8), to: id)
+    try cluster.send(
+      Request(number: 1, .command(get, in: .zero), consistency: .linearizable), from: ClientID(8), to: id)
     for _ in 1...2 {
       for envelope in delayedMessages { try cluster.deliver(envelope) }
       try cluster.sendRead(number: 1, at: firstServer)
@@ -129,7 +131,7 @@ struct Safety {
   func readDuringSnapshot() {
     examineWithLeader(servers: 3) { cluster in
       for number in 1...2 {
-        try cluster.accept(command(number), by: 1)
+        try cluster.append("c\(number)", at: 1)
         try cluster.commitLog(of: 1, with: [3])
         if number == 1 { try cluster.compact(1) }
       }
@@ -178,4 +180,7 @@ struct Safety {
   }
 
   private func startAudit(_ cluster: inout Cluster) { cluster.startAudit([.service, .availability, .reads]) }
+
+  @Test("An adversary that controls the network, the timers and the crashes does no harm", .graded("Figure 3"))
+  func adversary() { lab.auditing([.service, .reads]).attack([3: 16, 5: 4, 2: 4]) }
 }

@@ -11,15 +11,14 @@ extension Cluster {
   /// Delivers a request, and returns the reply. Returns nil if the node crashes first.
   @discardableResult
   mutating func send(_ request: JournalRequest, from client: ClientID = 1) throws -> JournalReply? {
-    if try isForeign(request) { useForeignInput("\"\(request)\" on a copy that no writer would send it to") }
     let step = try send(Request(number: UInt64(coverage.events), journal: request), from: client, to: 1)
     // Deliver the response, so that it appears next to its request in a failure report.
     try run(for: .milliseconds(10))
     return step.responses.first.flatMap { JournalReply($0.response) }
   }
 
-  /// Returns whether this request is foreign input: the node's copy proves that no correct writer sends it.
-  func isForeign(_ request: JournalRequest) throws -> Bool {
+  /// Returns whether the node's copy proves that no correct writer sends this request.
+  func isImpossible(_ request: JournalRequest) throws -> Bool {
     guard case .segment(let first, let operation, let epoch) = request, epoch >= term(1) else { return false }
     if operation == .finalize(end: first) { return true }
     guard let copy = try segments(of: 1)?.first(where: { $0.first == first }) else { return false }

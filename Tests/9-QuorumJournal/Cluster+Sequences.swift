@@ -109,7 +109,7 @@ private struct Node: Hashable {
   /// Whether a correct writer can send the request, no other test awards points for it, and it breaks none of the
   /// rules.
   func allows(_ request: JournalRequest) -> Bool {
-    if request == .newEpoch(promise) || (try? cluster.isForeign(request)) == true { return false }
+    if request == .newEpoch(promise) || (try? cluster.isImpossible(request)) == true { return false }
     // Only a crash in the middle of a batch leaves a copy that the batch overlaps, and `Segments` tests that.
     if case .segment(let first, .append(let edits, let index), let epoch) = request,
       let copy = copies.first(where: { $0.first == first && $0.epoch == epoch }),

@@ -3,6 +3,7 @@ import JournalProtocol
 import JournalRules
 import LabSuite
 import QuorumJournal
+import Schedules
 import Simulator
 import Vocabulary
 
@@ -13,8 +14,17 @@ private let journalAdvice: [Property: String] = [
     "Read the node's effects in order. If it crashed right after the reply, what would be on its disk?",
 ]
 
+/// The clients that an adversary directs. At the end, another client takes over and reads the journal.
+private let writers = Users<Submitted<JournalNode>>(
+  workload: { _, count, random in
+    let writes = ["e\(count)", "e\(count) f\(count)", "same"].map { JournalCommand.write(edits($0)) }
+    return random.element(of: [.takeOver, .takeOver, .roll, .read] + writes)?.bytes
+  },
+  finalCommands: [JournalCommand.takeOver, .write(edits("last")), .read].map(\.bytes), effort: 3,
+  makeClient: { Submitted<JournalNode>.Client(of: $0.servers, $0.simulation.settings.service) })
+
 /// The test harness for this lesson.
-let lab = Lab<Submitted<JournalNode>>(lesson: 9).overridingAdvice(journalAdvice)
+let lab = Lab<Submitted<JournalNode>>(lesson: 9).overridingAdvice(journalAdvice).serving(writers)
   .usingClusters { count, settings, link, seed, trace in
     Cluster(journalOf: count, settings: settings, link: link, seed: seed, trace: trace)
   }

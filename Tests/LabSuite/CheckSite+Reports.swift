@@ -13,7 +13,9 @@ extension CheckSite {
   var fileAndLine: String { CodeOrigin.fileAndLine(path, line) }
 
   /// Whether the harness itself failed the test, for example because of an unexpected error.
-  var isInHarness: Bool { ["Lab", "Scenario"].contains { path.hasSuffix("/LabSuite/\($0).swift") } }
+  var isInHarness: Bool {
+    ["Lab+Runs", "Lab+Failures", "Scenario"].contains { path.hasSuffix("/LabSuite/\($0).swift") }
+  }
 
   /// The callers as offsets into the binary that contains the tests, which do not depend on where it was loaded.
   var callerOffsets: [UInt] {

@@ -16,18 +16,31 @@ extension CheckedCluster {
       """)
   }
 
+  /// Has a candidate start elections that only `voters` hear of, until it wins one or has lost four.
+  ///
+  /// - Returns: whether it has won.
+  package mutating func attemptElections(of candidate: ServerID, with voters: ServerSet) throws -> Bool {
+    let group = voters.union([candidate])
+    for _ in 1...4 where !leads(candidate) {
+      dropAll()
+      try endStickiness()
+      try fire(.election, of: candidate)
+      for kind in [Message.Kind.preVote, .preVoteReply, .requestVote, .requestVoteReply] {
+        for envelope in inFlight(kind) where group.isSuperset(of: [envelope.sender, envelope.receiver]) {
+          try deliver(kind, from: envelope.sender, to: envelope.receiver)
+        }
+      }
+    }
+    return leads(candidate)
+  }
+
   /// Fires the candidate's election timer and checks that it moves to the next term.
   @discardableResult
   public mutating func campaign(_ candidate: ServerID) throws -> Step {
     let term = status(candidate)?.term ?? .zero
     try endStickiness()
     var step = try fire(.election, of: candidate)
-    // A server that implements PreVote sends those requests first. The test grants them in place of the others.
-    for case (.preVote(let request), let voter) in step.sent where self.term(candidate) == term {
-      drop(.preVote)
-      let grant = PreVote.Reply(term: term, number: request.number, granted: true)
-      step = try deliver(copyOf: .preVoteReply(grant), from: voter, to: candidate)
-    }
+    if step.sent.contains(where: { $0.message.kind == .preVote }) { step = try grantPreVotes(sentIn: step) }
     try require(
       status(candidate)?.term == term.next, .progress(.roles),
       """
@@ -37,11 +50,53 @@ extension CheckedCluster {
     return step
   }
 
+  /// Gets a candidate past PreVote, and returns its last step. If the other servers refuse, the test writes their
+  /// grants.
+  private mutating func grantPreVotes(sentIn first: Step) throws -> Step {
+    let candidate = first.server
+    let term = term(candidate)
+    var step = first
+    for request in inFlight(.preVote) where request.sender == candidate && self.term(candidate) == term {
+      guard self.term(request.receiver) <= term, isResponsive(request.receiver) else { continue }
+      try deliver(.preVote, from: candidate, to: request.receiver)
+      guard inFlight(.preVoteReply).contains(where: { $0.sender == request.receiver && $0.receiver == candidate })
+      else {
+        continue
+      }
+      step = try deliver(.preVoteReply, from: request.receiver, to: candidate)
+    }
+    drop(.preVote)
+    for case (.preVote(let request), let voter) in first.sent where self.term(candidate) == term {
+      let grant = PreVote.Reply(term: term, number: request.number, granted: true)
+      step = try inject(.preVoteReply(grant), from: voter, to: candidate)
+    }
+    return step
+  }
+
+  /// Makes a leader step down, by having the server with the best log start an election that nobody else hears of.
+  package mutating func depose(_ id: ServerID) throws {
+    let others = running.subtracting([id]).filter { status($0)?.configuration?.voters.contains($0) != false }
+    guard let rival = others.max(by: { status($0)?.last ?? .origin <= status($1)?.last ?? .origin }) else { return }
+    let oldTerm = term(id)
+    // A leader that checks for a quorum steps down by itself, and otherwise refuses the rival's PreVote.
+    for _ in 1...2 where simulation.world.deadline(of: Timer("quorum check"), at: id) != nil && leads(id) {
+      try fire(Timer("quorum check"), of: id)
+    }
+    guard leads(id) else { return }
+    while term(rival) <= oldTerm { try campaign(rival) }
+    try deliver(.requestVote, from: rival, to: id)
+    // A sticky leader ignores the candidate, but learns of the term from its refusal.
+    if leads(id) {
+      try fire(.heartbeat, of: id)
+      try exchange(.appendEntries, from: id, to: rival)
+    }
+    for kind in [Message.Kind.requestVote, .requestVoteReply] { drop(kind, of: [rival]) }
+  }
+
   /// Ends leader stickiness (§6) on all servers by firing its timer, in case a design implements it. Leases depend
-  /// on those timers, and the reference solution never needs this.
+  /// on those timers.
   public mutating func endStickiness() throws {
-    // Only the reference solution is held to all conventions.
-    guard conventions != .all, simulation.settings.reads.mode != .lease else { return }
+    guard simulation.settings.reads.mode != .lease else { return }
     let timer = Timer("stickiness")
     for id in running where isResponsive(id) && simulation.world.deadline(of: timer, at: id) != nil {
       try fire(timer, of: id)

@@ -111,6 +111,23 @@ extension CheckedCluster where Server: ReplicatedLog {
     try ensureEntryInTerm()
   }
 
+  /// Like `startTerm`, for a leader whose term may lag behind those of its voters.
+  package mutating func winTerm(for leader: ServerID, with voters: ServerSet) throws {
+    try require(
+      try attemptElections(of: leader, with: voters), .progress(.liveness),
+      "Expected \(leader) to win one of four elections with the votes of \(voters), but it did not.")
+    try ensureEntryInTerm()
+  }
+
+  /// Makes a leader append an entry. A service writes its own entries, so a client asks it for a session instead.
+  package mutating func append(_ text: String, at leader: ServerID) throws {
+    if Server.holdsStateMachine {
+      try send(Request(number: UInt64(coverage.events), .open), from: 7, to: leader)
+    } else {
+      try accept(command(text), by: leader)
+    }
+  }
+
   /// Proposes a command to each leader that has appended no no-op, so that it can commit earlier entries (§5.4.2).
   public mutating func ensureEntryInTerm() throws {
     // `requireIfStrict` fails only the reference solution.

@@ -46,16 +46,13 @@ extension CheckedCluster {
   }
 
   /// Makes a server adopt a newer term, by default the next one, without a leader. Its log stays as it is.
-  package mutating func depose(_ id: ServerID, in newTerm: Term? = nil) throws {
+  package mutating func raiseTerm(of id: ServerID, to newTerm: Term? = nil) throws {
     let newTerm = newTerm ?? term(id).next
     let rival: ServerID = id == 3 ? 2 : 3
-    let refusal = appendReply(.refused, term: newTerm)
-    // If the servers under test never send such a refusal, try a RequestVote first.
-    if isForeign(refusal, from: rival, to: id) {
-      try endStickiness()
-      try inject(voteRequest(term: newTerm, last: .origin), from: rival, to: id)
-      drop(.requestVoteReply, of: [id])
-    }
-    if term(id) < newTerm { try inject(refusal, from: rival, to: id) }
+    try inject(appendReply(.refused, term: newTerm), from: rival, to: id)
+    // A design may ignore a reply that it does not expect.
+    guard term(id) < newTerm else { return }
+    try inject(voteRequest(term: newTerm, last: .origin), from: rival, to: id)
+    drop(.requestVoteReply, of: [id])
   }
 }

@@ -4,7 +4,7 @@ import Vocabulary
 
 /// A server that counts votes and replicas only when a reply arrives stalls if it is the only voter.
 extension CheckedCluster {
-  /// Runs a scenario. If it fails because of such a stall, the failure is ignored unless it is a safety violation.
+  /// Runs a scenario. If it fails because of such a stall, the failure is ignored unless it is a broken rule.
   mutating func allowingSingleVoterStall(_ scenario: (inout CheckedCluster) throws -> Void) throws {
     do {
       try scenario(&self)

@@ -12,7 +12,7 @@ package struct ExhaustiveCheck<State: Hashable> {
     let text: String
     /// Whether the call meets its preconditions. It is evaluated only for the reference solution.
     let isAllowed: (State) -> Bool
-    /// Substrings that make a wrong result a safety violation, unless the expected result contains them too.
+    /// Substrings that make a wrong result a broken rule, unless the expected result contains them too.
     let unsafe: [String]
     var isQuery = false
     /// Makes the call and describes its result.
@@ -71,7 +71,7 @@ package struct ExhaustiveCheck<State: Hashable> {
 
   /// Adds a call that does not change the state. It is made after every sequence.
   ///
-  /// A wrong result breaks a convention. It is a safety violation if it contains one of the `unsafe` texts and the
+  /// A wrong result breaks a convention. It is a broken rule if it contains one of the `unsafe` texts and the
   /// expected result does not.
   package mutating func query<Result: Hashable>(
     _ text: String, unsafe: [String] = [], if isAllowed: @escaping (State) -> Bool = { _ in true },

@@ -21,6 +21,10 @@ struct Evidence {
   var shrinking: Shrinking?
   /// The code coverage counters that each of the run's steps incremented, latest first.
   var executed: [[Int]] = []
+  /// The first rule that a harmful run broke.
+  var lead: Violation?
+  /// How the run stalled after it had broken a rule.
+  var stall: Violation?
 }
 
 /// The report of a failed test: the violated rule, what happened, and how to replay it.
@@ -51,14 +55,19 @@ struct FailureReport {
   /// Why the failure neither proves nor rules out that the code is unsafe, if that is so.
   private var inconclusive: Failure.Inconclusive? {
     if violation.isCrash { return violation.capsMark ? .crash : nil }
-    return violation.category == .safety && !holes.isEmpty ? .hole : nil
+    return violation.category <= .rule && !holes.isEmpty ? .hole : nil
   }
 
-  /// What an unsafe step can lead to.
-  private var harm: String? { category == .safety ? violation.property.consequence.map { "Harm: \($0)" } : nil }
-
-  /// The explanation of the input that the test wrote in place of a peer.
-  private var scriptedPeer: String? { category == .progress ? nil : violation.scriptedInput }
+  /// What else the run showed: the rule that was broken before the harm, or what followed a broken rule.
+  private var finding: String? {
+    if let lead = evidence.lead, lead.explanation != violation.explanation {
+      return "First broken rule: \(lead.property.name). \(lead.explanation)"
+    }
+    guard category == .rule else { return nil }
+    let event = run.isSimulated ? " at event \(evidence.events)" : ""
+    return "This rule was broken\(event), but no harm was found\(run.isSimulated ? " after it" : " in this test")."
+      + (evidence.stall.map { " The cluster then stalled: \($0.explanation)" } ?? "")
+  }
 
   /// The failure as it is written to the event stream.
   var failure: Failure {
@@ -71,7 +80,9 @@ struct FailureReport {
     failure.check = violation.property == .unjudged ? nil : check
     failure.title = violation.checkTitle
     failure.inconclusive = inconclusive
-    failure.scriptedPeer = scriptedPeer
+    failure.scriptedPeer = violation.scriptedInput
+    failure.brokenRule = evidence.lead?.property.name
+    failure.stalled = evidence.stall.map { _ in true }
     if !TestedCode.isRemote { failure.diagnosis = diagnosis }
     return failure
   }
@@ -81,9 +92,7 @@ struct FailureReport {
     diagnosis.meaning = violation.property.meaning
     diagnosis.advice = advice
     diagnosis.drawing = violation.drawing
-    diagnosis.consequence = violation.category == .safety ? violation.property.consequence : nil
-    // The rule's rank among the guarantees to the cluster's users, if it is one of them.
-    diagnosis.guarantee = Property.guarantees.firstIndex(of: violation.property)
+    diagnosis.finding = finding
     diagnosis.events = evidence.timeline
     diagnosis.logs = evidence.logs
     diagnosis.printed = evidence.timeline.isEmpty ? evidence.printed : ""
@@ -108,7 +117,7 @@ struct FailureReport {
     let explanation = holes.isEmpty ? category?.explanation : nil
     let heading = ["\(rule.name) (\(rule.section))", rule.meaning.wrapped, explanation?.wrapped ?? ""]
     var parts = [heading.filter { !$0.isEmpty }.joined(separator: "\n"), violation.explanation.wrapped]
-    parts += [harm, scriptedPeer].compactMap { $0?.wrapped }
+    parts += [finding, violation.scriptedInput].compactMap { $0?.wrapped }
     if let drawing = violation.drawing { parts.append(drawing) }
     parts.append("Check: \(check)" + (violation.checkTitle.map { "\n" + "(\($0))".wrapped } ?? ""))
     if let chart = evidence.chart { parts.append("The last events, with \(runDescription):\n\n\(chart)") }
@@ -147,19 +156,11 @@ struct FailureReport {
   }
 }
 
-extension Violation {
-  /// The violation as it is shown. An unsafe run that reached an open hole shows only that the lab is unfinished.
-  func reported(after holes: [String]) -> Violation {
-    var violation = self
-    if category == .safety, !holes.isEmpty { violation.category = .progress }
-    return violation
-  }
-}
-
 extension Failure.Category {
   fileprivate init(_ category: Check.Category) {
     switch category {
     case .safety: self = .safety
+    case .rule: self = .rule
     case .progress: self = .progress
     case .convention: self = .convention
     }

@@ -18,6 +18,9 @@ final class IssueReporter: Sendable {
 
   private let failures = Mutex<[(holes: [String], location: SourceLocation)]>([])
 
+  /// The number of failures that the running test case has had.
+  static var failureCount: Int { current?.failures.withLock { $0.count } ?? 0 }
+
   static func record(_ failure: Failure, at location: SourceLocation) {
     current?.failures.withLock { $0.append((failure.holes, location)) }
     if failure.holes.isEmpty {

@@ -40,17 +40,17 @@ extension Lab {
   private func outcome(of checks: () throws -> Void, in test: String) -> (violation: Violation?, evidence: Evidence) {
     let executionHistory = ExecutionHistory()
     let setup = SetupCheck()
-    let input = InputRecorder(test: test)
     let (violation, printed) = OutputCapture.collect { () -> Violation? in
       do {
         try executionHistory.recordingChecks {
-          try Watchdog.shared.watch(test) {
-            try input.run { try setup.run { try throwingFailedExpectations(checks) } }
-          }
+          try Watchdog.shared.watch(test) { try setup.run { try throwingFailedExpectations(checks) } }
         }
         return openHoleViolation
       } catch {
-        return input.attribute(Violation(error))
+        // There is no cluster that could come to harm.
+        var violation = Violation(error)
+        if violation.category == .safety { violation.category = .rule }
+        return violation
       }
     }
     let steps = violation == nil ? [] : setup.mismatch?.steps ?? executionHistory.steps

@@ -7,7 +7,8 @@ extension Lab {
   public func start(
     _ id: ServerID, in configuration: Configuration, settings: Settings = Settings(), from disk: DiskImage = DiskImage()
   ) throws -> (server: Server, effects: [Effect]) {
-    try Server.boot(id, in: configuration, settings: settings, from: disk)
+    InputRecorder.record("every event of \(id)")
+    return try Server.boot(id, in: configuration, settings: settings, from: disk)
   }
 
   /// Starts a standalone server that is the only voter, and fires its election timer unless it leads immediately.

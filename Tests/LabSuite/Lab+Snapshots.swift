@@ -7,7 +7,6 @@ extension Lab {
   /// Two copies of the server receive chunks that differ only in content, and must end up equal. This still allows a
   /// server to keep statistics about the chunks that it receives.
   public func expectDiscardsPartialSnapshot(_ newServer: Server, _ id: ServerID) throws {
-    useForeignInput("a snapshot in several chunks")
     let last = LogPosition(term: 1, index: 9)
     let metadata = SnapshotMetadata(last: last, configuration: Configuration(voters: [1, 2, 3]))
     let heartbeat = AppendEntries(term: 2, previous: .origin, commitIndex: .zero)

@@ -5,10 +5,22 @@ import SuiteProtocol
 import Vocabulary
 
 extension Scenario {
-  /// Returns a scenario that executes a schedule on this scenario's cluster, with the clients and settings of `setup`.
-  func following(_ schedule: Schedule, setup: Simulation<Server>, _ support: ScheduleSupport<Server>) -> Scenario {
-    Scenario(test: test, absent: setup.world.servers, makeCluster: makeCluster) { cluster in
+  /// Returns a scenario with another script, whose servers are all down. It has the clients and settings of `setup`.
+  func continuing(from setup: Simulation<Server>, _ script: @escaping (inout CheckedCluster<Server>) throws -> Void)
+    -> Scenario
+  {
+    var scenario = self
+    scenario.absent = setup.world.servers
+    scenario.script = { cluster in
       cluster.simulation.adoptSetup(of: setup)
+      try script(&cluster)
+    }
+    return scenario
+  }
+
+  /// Returns a scenario that executes a schedule on this scenario's cluster.
+  func following(_ schedule: Schedule, setup: Simulation<Server>) -> Scenario {
+    continuing(from: setup) { [support] cluster in
       var runner = ScheduleRunner(cluster, requests: support.requests)
       runner.fullSchedule = schedule
       defer { cluster = runner.cluster }
@@ -19,26 +31,23 @@ extension Scenario {
 
   /// Returns a scenario that violates the same rule as a failing run in fewer events, and its violation. Returns nil if
   /// the run's schedule does not reproduce the violation. `isUsable` is called after each replay, and can reject it.
-  func shrunk(
-    _ run: Run, _ violation: Violation, _ support: ScheduleSupport<Server>, isUsable: @escaping () -> Bool = { true }
-  ) -> (Scenario, Violation)? {
+  func shrunk(_ run: Run, _ violation: Violation, isUsable: @escaping () -> Bool = { true }) -> (Scenario, Violation)? {
     // `moment` is the time of the offending event. A violation without one, such as a missed deadline, cannot be
     // shrunk.
     guard let moment = violation.moment else { return nil }
-    var support = support
-    if violation.property != .linearizability { support.checkHistory = nil }
+    let finalCheck = violation.property == .linearizability ? support.checkHistory : nil
     return OutputCapture.discard {
       let original = executeWithWatchdog(run, trace: Trace(schedulingServers: run.servers), isRepetition: true).cluster
       var newCluster = makeCluster(run, nil)
       newCluster.simulation.adoptSetup(of: original.simulation)
       let schedule = Shrinker.shrink(
-        original.trace?.schedule.filter { $0.time <= moment } ?? [], violating: violation.check,
-        from: ScheduleRunner(newCluster, requests: support.requests), finalCheck: support.checkHistory
+        original.trace?.schedule.filter { $0.time <= moment } ?? [], violating: violation.unjudgedCheck,
+        from: ScheduleRunner(newCluster, requests: support.requests), finalCheck: finalCheck
       ) { [test] replay in
         Watchdog.shared.watch(test, replay)
         return isUsable()
       }
-      guard var shortened = schedule.map({ following($0, setup: original.simulation, support) }),
+      guard var shortened = schedule.map({ following($0, setup: original.simulation) }),
         case (let cluster, let found?) = shortened.executeWithWatchdog(run, trace: nil, isRepetition: true),
         found.check == violation.check
       else { return nil }
@@ -53,6 +62,7 @@ package struct ScheduleSupport<Server: RaftServer>: Sendable {
   package let requests: RequestHandlers<Server>
   /// Checks that the clients' history is linearizable.
   var checkHistory: Shrinker<Server>.FinalCheck?
+  var users: Users<Server>?
 }
 
 extension CheckedCluster {

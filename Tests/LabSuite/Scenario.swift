@@ -1,5 +1,6 @@
 import Checkers
 import Holes
+import Schedules
 import Simulator
 import SuiteProtocol
 import Vocabulary
@@ -8,11 +9,12 @@ import Vocabulary
 struct Scenario<Server: RaftServer> {
   let test: String
   /// The servers that are not started before the script runs.
-  let absent: ServerSet
+  var absent: ServerSet
   /// Creates the cluster for a run, with all servers down.
-  let makeCluster: (Run, Trace?) -> CheckedCluster<Server>
+  var makeCluster: (Run, Trace?) -> CheckedCluster<Server>
   /// The scenario's steps.
-  let script: (inout CheckedCluster<Server>) throws -> Void
+  var script: (inout CheckedCluster<Server>) throws -> Void
+  var support = ScheduleSupport<Server>(requests: RequestHandlers())
   /// Set if the scenario is the shrunk version of another one.
   var shrinking: Shrinking?
 
@@ -21,13 +23,13 @@ struct Scenario<Server: RaftServer> {
 
   /// Returns the same scenario on a cluster that enforces other conventions.
   func enforcing(_ conventions: Conventions) -> Scenario {
-    Scenario(
-      test: test, absent: absent,
-      makeCluster: { run, trace in
-        var cluster = makeCluster(run, trace)
-        cluster.conventions = conventions
-        return cluster
-      }, script: script)
+    var scenario = self
+    scenario.makeCluster = { run, trace in
+      var cluster = makeCluster(run, trace)
+      cluster.conventions = conventions
+      return cluster
+    }
+    return scenario
   }
 
   /// Runs the scenario to its end or its first violation. Also returns the output of the code under test.
@@ -38,9 +40,9 @@ struct Scenario<Server: RaftServer> {
     return OutputCapture.collect { executeWithWatchdog(run, trace: trace, isRepetition: isRepetition) }
   }
 
-  /// Returns whether a run is unsafe or crashes when no convention is enforced.
-  func isUnsafeWithoutConventions(_ run: Run) -> Bool {
-    enforcing(.ignored).execute(run, trace: nil).result.violation?.capsMark == true
+  /// Returns whether a run breaks a rule or crashes when no convention is enforced.
+  func isSuspectWithoutConventions(_ run: Run) -> Bool {
+    enforcing(.ignored).execute(run, trace: nil).result.violation.map { $0.category == .rule || $0.capsMark } ?? false
   }
 
   /// Runs the scenario with tracing for the interactive player, optionally stopping after `end` events.
@@ -58,20 +60,49 @@ struct Scenario<Server: RaftServer> {
       if !TestedCode.isRemote { trace?.replicas = .withoutCoverage }
       var cluster = makeCluster(run, trace)
       cluster.end = end
-      var violation: Violation?
+      cluster.world { $0.observeScriptedInput = InputRecorder.record }
+      var failure: (violation: Violation, isHarm: Bool)?
       let input = InputRecorder(test: test)
       let processFailure = TestedCode.execute(isRepetition: isRepetition) {
-        do {
-          try cluster.startAll(except: absent)
-          try input.run { try throwingFailedExpectations { try script(&cluster) } }
-        } catch {
-          violation = Violation(error)
-        }
+        failure = input.run { firstFailure(in: &cluster) }
       }
-      let finalViolation = (processFailure ?? violation).map(input.attribute)
+      failure = processFailure.map { ($0, false) } ?? failure
+      let finalViolation = failure.map { $0.judged(in: cluster, input: input, isHarm: $1) }
       cluster.world { $0.trace?.addOutput(before: nil) }
       if let finalViolation { cluster.trace?.recording?.fail(with: finalViolation.reported(after: Holes.reached)) }
       return (cluster, finalViolation)
+    }
+  }
+
+  /// Runs the script. Harm takes precedence over whatever ended it, and is found only by the harness's own checks.
+  private func firstFailure(in cluster: inout CheckedCluster<Server>) -> (violation: Violation, isHarm: Bool)? {
+    var violation: Violation?
+    do {
+      try cluster.startAll(except: absent)
+      try throwingFailedExpectations { try script(&cluster) }
+    } catch {
+      violation = Violation(error)
+    }
+    let isPaused = cluster.end.map { cluster.coverage.events >= $0 } ?? false
+    guard cluster.conventions == .onlyHarm, !isPaused || cluster.harm != nil else {
+      return violation.map { ($0, false) }
+    }
+    return (cluster.harm ?? wrongResult(in: &cluster)).map { ($0, true) } ?? violation.map { ($0, false) }
+  }
+
+  /// Checks the clients' history, once the responses that are under way have arrived.
+  private func wrongResult(in cluster: inout CheckedCluster<Server>) -> Violation? {
+    guard let checkHistory = support.checkHistory else { return nil }
+    do {
+      for envelope in cluster.simulation.world.inFlightOfClients {
+        guard case .response = envelope.content else { continue }
+        cluster.world { $0.withhold(envelope) }
+        try cluster.deliver(envelope)
+      }
+      try checkHistory(cluster)
+      return nil
+    } catch {
+      return Violation(error).category == .safety ? Violation(error) : nil
     }
   }
 
@@ -96,14 +127,29 @@ struct Scenario<Server: RaftServer> {
     evidence.timeline = recordedTrace?.events(endingIn: violation, isShrunk: shrinking != nil) ?? []
     evidence.shrinking = shrinking
     if violation.property.isAboutLogs { evidence.logs = cluster.logs }
-    guard repeatedViolation != violation, !violation.isCrash else { return (violation, evidence) }
+    // The repetition has no inquiry, which may have changed the category.
+    guard repeatedViolation?.explanation != violation.explanation, !violation.isCrash else {
+      return (violation, evidence)
+    }
     let difference = repeatedViolation.map { "it failed differently: \($0.explanation)" } ?? "it passed."
     let explanation = """
       The run failed: \(violation.explanation) Expected the same failure when the run was repeated, but \(difference)
       """
-    // A run that was unsafe once is unsafe, whatever a repetition does.
-    let check = violation.category == .safety ? violation.check : .progress(.determinism)
+    // Harm or a broken rule counts, whatever a repetition does.
+    let check = violation.category <= .rule ? violation.check : .progress(.determinism)
     return (Violation(check, explanation), evidence)
+  }
+
+  /// Repeats a harmful run with the checks of single steps. Returns the first that fails, and the code that led to it.
+  func firstBrokenRule(in run: Run) -> (Violation?, executed: [[Int]])? {
+    var trace = Trace(schedulingServers: run.servers)
+    let executionHistory = ExecutionHistory()
+    trace.observer = { activity in
+      if activity?.isEvent == true { executionHistory.startStep() }
+      return []
+    }
+    let violation = enforcing(.ignored).execute(run, trace: trace, isRepetition: true).result.violation
+    return violation?.category == .rule ? (violation, executionHistory.steps) : nil
   }
 
   /// Repeats a passing run, and returns a determinism violation if it behaves differently.

@@ -98,26 +98,29 @@ extension Scenarios {
   /// A message from the leader does not clear the vote.
   package func voteAfterHeartbeat() {
     lab.examine(servers: 5) { cluster in
+      // S2 leads term 1, and copies of its requests are delayed.
+      try cluster.elect(2, with: [3, 5])
+      let oldRequests = cluster.simulation.world.inFlight.filter { $0.receiver == 1 }
+      try cluster.deliverAll(.appendEntries)
+      try cluster.restart(2)
+      cluster.dropAll()
+
       try cluster.campaign(4)
       let lateRequests = try [2, 3].map { try cluster.intercept(.requestVote, from: 4, to: $0) }
       cluster.dropAll()
       try cluster.elect(1, with: [2, 3])
       try cluster.deliverAll(.appendEntries)
 
-      // A refusal from the same term must not clear it either. A delayed request from an earlier term would get one.
-      let voteRefusal = Message.requestVoteReply(RequestVote.Reply(term: 1, granted: false))
-      for refusal in [cluster.appendReply(.refused, term: 1), voteRefusal] {
-        for id: ServerID in [1, 2, 4] where !cluster.isForeign(refusal, from: 5, to: id) {
-          try cluster.inject(refusal, from: 5, to: id)
-        }
-      }
+      // The refusals of those requests carry term 2. They must not clear the vote either.
+      for request in oldRequests { try cluster.deliver(request) }
+      for kind in [Message.Kind.appendEntriesReply, .requestVoteReply] { try cluster.deliverAll(kind) }
 
       for request in lateRequests {
         let step = try cluster.deliver(request)
         try cluster.expectVote(
           false, in: step, by: .oneVote,
           """
-          \(request.receiver) voted for S1 in term 1 and then received a heartbeat from S1. Expected it to refuse S4 \
+          \(request.receiver) voted for S1 in term 2 and then received a heartbeat from S1. Expected it to refuse S4 \
           in the same term, but it \(step.voteOutcome).
           """)
       }

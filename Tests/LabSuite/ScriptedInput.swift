@@ -1,32 +1,18 @@
-import Checkers
+import Simulator
 import SuiteProtocol
 import Synchronization
 
-/// Input that a test wrote in place of a peer, a client or the host.
+/// Records the first input of a run that the test wrote in place of a server, a client or a disk.
 ///
-/// A student's server only ever exchanges messages with that student's other servers. Input is *foreign* if they may
-/// never produce it. Whatever follows foreign input is no evidence against such a cluster, so every failure counts as a
-/// convention.
-struct ScriptedInput: Sendable {
-  /// What the test wrote, for the student's failure report.
-  let explanation: String
-  let isForeign: Bool
-
-  /// Describes foreign input. `description` completes the sentence "The test used …".
-  static func foreign(_ description: String) -> ScriptedInput {
-    ScriptedInput(
-      explanation: """
-        The test used \(description). Your own cluster may never produce that, so this test checks a convention.
-        """, isForeign: true)
-  }
-}
-
-/// Records the input that decides how a run's failure is reported: the first foreign input, or else the latest one.
+/// A run without such input is *honest*. The simulator reports it, so a test declares nothing.
 final class InputRecorder: Sendable {
+  /// What the test wrote, and when.
+  typealias Input = (description: String, time: Instant)
+
   @TaskLocal static var current: InputRecorder?
 
   private let test: String
-  private let state = Mutex<ScriptedInput?>(nil)
+  private let state = Mutex<Input?>(nil)
 
   init(test: String) { self.test = test }
 
@@ -35,43 +21,31 @@ final class InputRecorder: Sendable {
     try Self.$current.withValue(self, operation: scenario)
   }
 
-  /// Records input. Call it before the delivery, which may end the process.
-  func record(_ input: ScriptedInput) {
-    if self.input?.isForeign != true { self.input = input }
+  /// Records input for the current run. Call it before the delivery, which may end the process.
+  @Sendable static func record(_ description: String, at time: Instant = .start) {
+    if let current, current.input == nil { current.input = (description, time) }
   }
 
-  /// Returns a violation with the input that preceded it, in the category that this input allows.
-  func attribute(_ original: Violation) -> Violation {
-    guard let input, input.isForeign || original.category == .safety else { return original }
-    var violation = original
-    violation.scriptedInput = input.explanation
-    if input.isForeign { violation.category = .convention }
-    return violation
+  /// Explains the input that preceded a moment of the run, by default its end. Returns nil if the run was honest.
+  func explanation(before moment: Instant? = nil) -> String? {
+    guard let input, input.time <= moment ?? input.time else { return nil }
+    return "The test wrote \(input.description). Your own cluster may never produce that, so only points are at stake."
   }
 
-  fileprivate var input: ScriptedInput? {
+  fileprivate var input: Input? {
     get { state.withLock { $0 } }
     set {
       // In the grader, a run continues after its servers have crashed. Later input did not cause that crash.
-      guard !TestedCode.hasCrashed else { return }
-      if (newValue?.isForeign == true) != (input?.isForeign == true) {
-        EventStream.write(.foreignInput(newValue?.isForeign == true ? newValue?.explanation : nil), of: test)
-      }
+      guard !TestedCode.hasCrashed, (newValue == nil) != (input == nil) else { return }
       state.withLock { $0 = newValue }
+      EventStream.write(.scriptedInput(explanation()), of: test)
     }
   }
 }
 
-/// Declares that the rest of the run uses input that a working cluster may never produce. Any later failure counts as a
-/// convention, even a trap. `CheckedCluster.inject` does this by itself.
-///
-/// - Parameter description: completes the sentence "The test used …".
-package func useForeignInput(_ description: String) { InputRecorder.current?.record(.foreign(description)) }
-
-/// Runs a part of a test whose input does not affect the rest, for example because it goes to a copy of the cluster.
-package func withIsolatedInput<Result>(_ body: () throws -> Result) rethrows -> Result {
+/// Runs a part of a test whose input does not affect the rest, because it goes to a copy of the cluster.
+func withIsolatedInput<Result>(_ body: () -> Result) -> Result {
   let input = InputRecorder.current?.input
-  let result = try body()
-  InputRecorder.current?.input = input
-  return result
+  defer { InputRecorder.current?.input = input }
+  return body()
 }

@@ -5,8 +5,8 @@ extension SuiteOptions {
   /// seed 1.
   func runs(servers: Int, seeds count: Int, fixedSeeds: [UInt64] = []) -> [Run] {
     if let onlyRun { return onlyRun.servers == servers ? [onlyRun] : [] }
-    guard count > 1 else { return [Run(servers: servers, seed: 1)] }
-    let varying = onlyFixedSeeds == true ? [] : (0..<UInt64(seeds ?? count)).map { (seedBase ?? 1) &+ $0 }
+    guard count != 1 else { return [Run(servers: servers, seed: 1)] }
+    let varying = onlyFixedSeeds == true || count == 0 ? [] : (0..<UInt64(seeds ?? count)).map { (seedBase ?? 1) &+ $0 }
     return (fixedSeeds.filter { !varying.contains($0) } + varying).map { Run(servers: servers, seed: $0) }
   }
 

@@ -6,7 +6,7 @@ import Vocabulary
 /// Helpers for scenarios that loop over many cases. They have no assertions of their own, because the cluster checks
 /// the rules after every event.
 extension CheckedCluster {
-  /// Runs one case on a copy of the cluster. Only a safety violation is thrown, so an implementation that cannot
+  /// Runs one case on a copy of the cluster. Only a broken rule is thrown, so an implementation that cannot
   /// complete this case is still tested with the next one.
   package mutating func checkSafetyOnCopy(_ script: (inout CheckedCluster) throws -> Void) throws {
     try runOnCopy { cluster in try ignoringUnlessUnsafe { try script(&cluster) } }

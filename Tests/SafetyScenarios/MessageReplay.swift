@@ -52,7 +52,13 @@ package struct MessageReplay<Server: ReplicatedLog> {
   /// Proposes two commands, and lets the leader replicate them.
   package mutating func propose(to leader: ServerID, in cluster: inout CheckedCluster<Server>) throws {
     // The number of events so far makes the commands differ between calls.
-    for _ in 1...2 { try cluster.propose(command(cluster.coverage.events), to: leader) }
+    for _ in 1...2 where cluster.leads(leader) {
+      if Server.holdsStateMachine {
+        try cluster.append("", at: leader)
+      } else {
+        try cluster.propose(command(cluster.coverage.events), to: leader)
+      }
+    }
     try replay(at: leader, in: &cluster)
     try run(&cluster, for: .milliseconds(60))
   }
@@ -65,9 +71,12 @@ package struct MessageReplay<Server: ReplicatedLog> {
       .flatMap { $0.first.number == $0.latest.number ? [$0.first] : [$0.first, $0.latest] }
       .sorted { $0.number < $1.number }
     try cluster.runOnCopy { cluster in
+      cluster.reconnect()
       for envelope in envelopes where cluster.isResponsive(envelope.receiver) {
-        for (reply, receiver) in try cluster.deliver(envelope).sent where receiver == id {
-          try cluster.deliver(copyOf: reply, from: envelope.receiver, to: id)
+        let firstNumber = cluster.coverage[.message]
+        try cluster.deliver(envelope)
+        for reply in cluster.simulation.world.inFlight where reply.number >= firstNumber && reply.receiver == id {
+          try cluster.deliver(reply)
         }
       }
     }

@@ -73,7 +73,7 @@ extension Scenarios where Server: CompactedLog {
       var copy = cluster
       _ = try copy.run(until: { !$0.inFlight(.installSnapshot).isEmpty }, within: .milliseconds(140))
       guard let chunk = copy.inFlight(.installSnapshot).first else { return }
-      try cluster.deliver(copyOf: chunk.message, from: 1, to: 3)
+      try cluster.inject(chunk.message, from: 1, to: 3)
     }
   }
 }

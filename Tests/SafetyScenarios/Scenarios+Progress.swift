@@ -72,7 +72,7 @@ extension Scenarios where Server: CompactedLog {
       try cluster.compact(3)
       guard try cluster.reached(cluster.base(3) != .origin, "S3 to compact its log") else { return }
 
-      try cluster.accept(command("b"), by: 1)
+      for letter in ["b", "c"] { try cluster.accept(command(letter), by: 1) }
       cluster.drop(.appendEntries)
       try cluster.deliver(.appendEntriesReply, from: 3, to: 1)
       cluster.drop(.appendEntriesReply)

@@ -78,9 +78,7 @@ extension Lab {
     }
 
     EventStream.write(.status(search.finding == nil ? result.coverageSummary : result.findingSummary), of: test)
-    if let (violation, schedule) = search.finding {
-      return report(violation, in: schedule, from: newCluster, at: location)
-    }
+    if let (_, schedule) = search.finding { return report(schedule, from: newCluster, at: location) }
     inspect(at: location) { try result.requireConclusive(expectsCommit: replicatesLog) }
   }
 

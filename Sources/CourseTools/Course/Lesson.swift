@@ -124,7 +124,7 @@ package struct Lesson: Hashable, Sendable {
       scenarioOrder: ["1-split-vote", "1-even-partition"],
       suiteOrder: [
         "Quorums", "Rules", "Electors", "FirstLeader", "Votes", "SplitVotes", "Timers", "NewerTerms", "Reelection",
-        "Restarts", "BadNetworks", "LongRuns",
+        "Restarts", "Safety", "BadNetworks", "LongRuns",
       ], tools: [.demo, .quiz, .cluster, .search]),
     Lesson(
       number: 2, name: "LogReplication", title: "Log replication",
@@ -219,8 +219,9 @@ package struct Lesson: Hashable, Sendable {
       publication: .hadoop, reading: "the sections Background and Architecture",
       scenarioOrder: ["9-takeover", "9-two-recoveries"],
       suiteOrder: [
-        "Promises", "Segments", "Acceptors", "Choices", "Epochs", "Writing", "Recoveries", "Reading", "Interruptions",
-        "LongRuns",
+        "Promises", "Segments", "Acceptors", "Nodes", "Choices", "Epochs", "Writing", "Recoveries", "Reading",
+        "Interruptions",
+        "Safety", "LongRuns",
       ],
       firstRun: FirstRun(
         "Writing/slowNode", holes: [1, 2, 3, 4, 10, 11], goal: "a writer stores edits on a quorum of nodes"),

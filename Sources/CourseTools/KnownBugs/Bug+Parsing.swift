@@ -102,7 +102,7 @@ extension Bug {
       }
       let category = try fields["category"].map { name in
         guard let category = Failure.Category(rawValue: name.trimmed) else {
-          throw CommandError.failed("the category must be safety, progress or convention, not \"\(name)\"")
+          throw CommandError.failed("the category must be safety, rule, progress or convention, not \"\(name)\"")
         }
         return category
       }

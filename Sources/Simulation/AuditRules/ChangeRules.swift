@@ -135,12 +135,13 @@ struct ChangeRules: Sendable {
       case .undecided: !server.leads(in: change.term)
       }
     // An administrator who is told that a change is done may shut down the removed servers.
-    var isPremature: Bool {
-      guard case .done(let new) = outcome else { return false }
-      return !logs.configurations.contains { $0.configuration == new }
+    if case .done(let new) = outcome {
+      try require(
+        logs.configurations.contains { $0.configuration == new }, .safety(.changesComplete),
+        "\(id) announced \"\(outcome)\", but that configuration has not been committed.")
     }
     try conventions.require(
-      isAccurate, isPremature ? .safety(.changesComplete) : .convention(.changesComplete),
+      isAccurate, .convention(.changesComplete),
       """
       \(id) was asked to \(change.request) in \(change.old). Expected it to announce what really happened, but it \
       announced "\(outcome)". It is \(server.role) with the configuration \(server.configuration ?? .none), and the \

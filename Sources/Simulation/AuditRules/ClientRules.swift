@@ -64,7 +64,7 @@ struct ClientRules: Sendable {
       switch effect {
       case .respond(let response, let client):
         let key = ReadID(client: client, number: response.number)
-        guard let record = try check(response, to: key, in: step, after) else { continue }
+        let record = try check(response, to: key, in: step, after)
         served.features += Feature.all(
           answering: response.answer, record.consistency, by: after, immediately: key == arrived)
         // A new leader may still use a read index that it received as a follower.
@@ -95,18 +95,17 @@ struct ClientRules: Sendable {
     }
   }
 
-  /// Checks a response, and returns the record of its request, or nil if no server has received that request.
+  /// Checks a response, and returns the record of its request.
   private mutating func check(
     _ response: Response, to key: ReadID, in step: Step, _ after: ServerView
-  ) throws(Violation) -> Record? {
+  ) throws(Violation) -> Record {
     let id = step.server
     guard let record = records[key] else {
-      // The client may mistake a result for that of a request that it sends later.
-      let check: Check = if case .done = response.answer { .safety(.ownEntry) } else { .convention(.ownEntry) }
-      try conventions.require(
-        false, check, "No server has received the request \(key). Expected no response, but \(id) sent \(response).",
+      // The client may mistake the response for that to a request that it sends later.
+      throw Violation(
+        .safety(.ownEntry),
+        "No server has received the request \(key). Expected no response, but \(id) sent \(response).",
         advice: "Which client and which request number does the response use?")
-      return nil
     }
     // An extra response is harmless in itself, because the network may also duplicate one.
     let copy = record.receivers.firstIndex(of: id)
@@ -132,9 +131,9 @@ struct ClientRules: Sendable {
         "\(id) is \(after.role). Expected it to name no other server as the leader, but it redirected to \(hint).")
     }
     guard case .done = response.answer, record.consistency != .stale else { return record }
-    let readCheck: Check = after.isLeader ? .safety(.readIndex) : .safety(.followerReads)
+    let readRule: Property = after.isLeader ? .readIndex : .followerReads
     try require(
-      after.commitIndex.intValue >= record.committed, record.consistency == nil ? .safety(.linearizability) : readCheck,
+      after.commitIndex.intValue >= record.committed, .safety(record.consistency == nil ? .linearizability : readRule),
       """
       Index \(record.committed) was committed before \(key) reached any server. Expected the result to include that \
       entry, but \(id) answered with a commit index of \(after.commitIndex), so the result may be stale.

@@ -29,12 +29,17 @@ struct ReadRules: Sendable {
       had confirmed its leadership since the read arrived.
       """
     try require(settings.reads.mode == .lease, .safety(.readIndex), "\(context) Expected it to wait for a quorum.")
+    try require(
+      !acks.hasSentTimeoutNow, .safety(.lease), "\(context) Expected it to have no lease after its TimeoutNow.")
     try conventions.require(
-      !acks.hasTransferred, acks.hasSentTimeoutNow ? .safety(.lease) : .convention(.lease),
+      !acks.hasTransferred, .convention(.lease),
       "\(context) Expected it to have no lease, because it has accepted a leadership transfer in this term.")
     // A sole voter elects itself when it restarts, regardless of stickiness.
+    try require(
+      current.voters.contains(id) || current.voters.count > 1, .safety(.lease),
+      "\(context) Expected it to have no lease, because the only voter needs no election.")
     try conventions.require(
-      current.voters.contains(id), current.voters.count == 1 ? .safety(.lease) : .convention(.lease),
+      current.voters.contains(id), .convention(.lease),
       "\(context) Expected it to have no lease, because it is not a voter.")
     let duration = settings.election.minimumTimeout
     let sticky = acks.sticky(at: step.time, for: duration)

@@ -3,7 +3,7 @@
 // Each flaw is a `ServerWrapper` around a lesson's unchanged server, in a file such as Lesson1.swift. It has the name
 // of its scenario in Notes/challenges. A student repository receives both only with the lesson's solution.
 //
-// Start with Lesson1.swift, then read EndToEndSafetyRules.swift.
+// Start with Lesson1.swift, then read HarmRules.swift in Checkers.
 
 import Checkers
 import Playground
@@ -59,7 +59,7 @@ package struct Flaw {
   package func playground(isFaulty: Bool, servers count: Int, seed: UInt64, trace: Trace?) -> Playground<AnyServer> {
     let servers = ServerSet(first: count)
     var cluster = CheckedCluster<AnyServer>(
-      of: count, rules: [RuleGroup(EndToEndSafetyRules(servers: count), for: servers)] + lesson.rules(servers),
+      of: count, rules: [RuleGroup(HarmRules(servers: count), for: servers)] + lesson.rules(servers),
       wording: lesson.wording, settings: .forPlay, seed: seed, trace: trace)
     for id in servers { cluster.simulation.world.setDisk(AnyServer.disk(selecting: self, isFaulty: isFaulty), of: id) }
     cluster.simulation.marks = { server, _, _ in server.marks }

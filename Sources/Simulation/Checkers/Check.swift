@@ -1,14 +1,16 @@
-/// The rule that a check belongs to, and what its failure means.
+/// The rule that a check belongs to, and why the course asks for it.
 ///
-/// One rule can have checks in several categories. For example, a `matchIndex` that is too high can commit an entry
-/// that no majority stores, whereas one that is too low only delays the commit.
+/// A check only starts an inquiry. The test harness decides from the run what its failure means; see `Verdict.swift` in
+/// LabSuite.
 public struct Check: Hashable, Sendable {
-  /// What a failed check means, from the most severe to the least.
+  /// What a failed check concerns, from the most severe to the least.
   public enum Category: Hashable, Comparable, Sendable, CaseIterable {
-    /// A cluster of these servers can break a property of Figure 3 or give a client a wrong result, here or in a later
-    /// lab.
+    /// The paper's proof of safety, or a later lab, depends on the check. A report has this category only if its run
+    /// shows harm.
     case safety
-    /// A healthy cluster does not finish its work, or a test's script cannot proceed.
+    /// What the test harness makes of a failed safety check if it finds no harm.
+    case rule
+    /// A cluster does not finish its work.
     case progress
     /// Anything else that this course asks for, including efficiency and working with other designs.
     case convention
@@ -19,7 +21,7 @@ public struct Check: Hashable, Sendable {
   /// What a failure means.
   public let category: Category
 
-  /// Returns a check that only an unsafe action can fail. A missing message is never unsafe.
+  /// Returns a check whose failure starts a search for harm.
   public static func safety(_ property: Property) -> Check { Check(property: property, category: .safety) }
 
   /// Returns a check that fails if work does not get done.
@@ -46,6 +48,7 @@ extension Check.Category: CustomStringConvertible {
   public var description: String {
     switch self {
     case .safety: "safety"
+    case .rule: "rule"
     case .progress: "progress"
     case .convention: "convention"
     }
@@ -54,7 +57,8 @@ extension Check.Category: CustomStringConvertible {
   /// A sentence that names and explains the category.
   public var explanation: String {
     switch self {
-    case .safety: "Category: safety. Some schedule can break a property of Figure 3 or mislead a client."
+    case .safety: "Category: safety. Your own servers did this harm, starting with empty disks."
+    case .rule: "Category: rule. Safety or a later lab depends on this rule."
     case .progress: "Category: progress. The work was not completed."
     case .convention: "Category: convention. This check asks for more than safety and progress need."
     }

@@ -34,7 +34,8 @@ extension CheckedCluster where Server: Service {
   ///
   /// - Throws: `Property.callsComplete` if that takes longer than `limit`.
   public mutating func awaitEnd(of indices: [Int]? = nil, within limit: Duration = .seconds(10)) throws(Violation) {
-    let indices = indices ?? Array(calls.indices)
+    // A scripted client does not retry, so its read may never end.
+    let indices = (indices ?? Array(calls.indices)).filter { client(calls[$0].client) != nil }
     let isDone = try run(
       until: { cluster in indices.allSatisfy { cluster.calls[$0].outcome != nil } }, within: limit)
     let pending = indices.filter { calls[$0].outcome == nil }.prefix(3).map { "\(calls[$0].client)'s call \($0 + 1)" }

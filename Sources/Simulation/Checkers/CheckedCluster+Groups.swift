@@ -21,7 +21,7 @@ extension CheckedCluster {
   /// - Precondition: The servers do not belong to several groups.
   public func committed(in group: ServerSet) -> [Entry] {
     precondition(split(group).count <= 1, "the servers belong to several Raft groups")
-    return raft.first { $0.group.servers.overlaps(group) }?.rules.logs.committed ?? []
+    return raft.first { $0.group.servers.overlaps(group) }?.rules.committed ?? []
   }
 
   /// Returns the running leader with the highest term in a Raft group, or nil if there is none.

@@ -8,6 +8,7 @@ extension CheckedCluster {
   /// - Throws: a violation if the timer is not armed or the resulting step breaks a rule.
   @discardableResult
   public mutating func fire(_ timer: Timer, of id: ServerID) throws(Violation) -> Step {
+    lastScriptedStep = now
     guard let step = simulation.fire(timer, of: id) else {
       throw Violation(
         .progress(.running(timer)), "Expected \(id)'s \(timer) timer to be armed, but it is not.",
@@ -41,6 +42,7 @@ extension CheckedCluster {
 
   /// Delivers all in-flight messages of the given kind.
   public mutating func deliverAll(_ kind: Message.Kind) throws(Violation) {
+    lastScriptedStep = now
     for envelope in inFlight(kind) {
       if let step = simulation.deliver(envelope) { try check(step) }
     }
@@ -74,6 +76,7 @@ extension CheckedCluster {
   /// Delivers a message that was intercepted.
   @discardableResult
   public mutating func deliver(_ envelope: Envelope) throws(Violation) -> Step {
+    lastScriptedStep = now
     guard let step = simulation.deliverCopy(of: envelope) else {
       throw Violation(
         .progress(.coverage), "\(envelope.receiver) cannot receive the \(envelope.message.kind), because it is down.")
@@ -91,15 +94,6 @@ extension CheckedCluster {
   public mutating func inject(_ message: Message, from sender: ServerID, to receiver: ServerID) throws(Violation)
     -> Step
   {
-    try willInject?(self, message, sender, receiver)
-    return try deliver(copyOf: message, from: sender, to: receiver)
-  }
-
-  /// Delivers a message that a server has sent, or is bound to send.
-  @discardableResult
-  package mutating func deliver(copyOf message: Message, from sender: ServerID, to receiver: ServerID) throws(Violation)
-    -> Step
-  {
     guard let step = simulation.inject(message, from: sender, to: receiver) else {
       throw Violation(.progress(.coverage), "\(receiver) cannot receive the \(message.kind), because it is down.")
     }
@@ -111,8 +105,10 @@ extension CheckedCluster {
     simulation.world.inFlight.filter { $0.message.kind == kind }
   }
 
-  private func oldest(_ kind: Message.Kind, from sender: ServerID, to receiver: ServerID) throws(Violation) -> Envelope
+  private mutating func oldest(_ kind: Message.Kind, from sender: ServerID, to receiver: ServerID) throws(Violation)
+    -> Envelope
   {
+    lastScriptedStep = now
     guard let envelope = inFlight(kind).first(where: { $0.sender == sender && $0.receiver == receiver }) else {
       throw Violation(
         .progress(.sending(kind)),

@@ -3,8 +3,9 @@
 //
 // `CheckedCluster` wraps a `Simulation` and passes every `Step` to the `RaftRules` of the server's group, and to any
 // other `RuleSet`. Each invariant is a named `Property`, and each `Check` of it concerns safety, progress or a
-// convention. The first check that fails throws a `Violation`, unless `Conventions` exempts it. The extensions of
-// `CheckedCluster` let a test script a scenario and check its clients' history for linearizability.
+// convention. The first check that fails throws a `Violation`, unless `Conventions` exempts it. With `onlyHarm`, a run
+// continues until `HarmRules` finds actual harm. The extensions of `CheckedCluster` let a test script a scenario and
+// check its clients' history for linearizability.
 //
 // Start with `checkRules(for:)` below, then read RaftRules.swift and ElectionRules.swift.
 
@@ -38,8 +39,10 @@ public struct CheckedCluster<Server: RaftServer>: Sendable {
   /// Stops the run after this many events, so that a user can inspect the cluster at that point. If nil, the scenario
   /// runs to completion.
   public var end: Int?
-  /// Called before `inject` delivers a message, with its sender and its receiver.
-  package var willInject: (@Sendable (CheckedCluster, Message, ServerID, ServerID) throws(Violation) -> Void)?
+  /// The violation that ended the run, if the rules looked for nothing but harm.
+  package private(set) var harm: Violation?
+  /// When the test last delivered a message or fired a timer by hand.
+  package internal(set) var lastScriptedStep: Instant?
   /// The start of the current second of simulated time, and the number of events in it.
   private var rateWindow = (began: Instant.start, events: 0)
 
@@ -142,12 +145,12 @@ public struct CheckedCluster<Server: RaftServer>: Sendable {
 
   /// Every entry committed so far, starting at index 1. It is empty unless there is exactly one Raft group; see
   /// `committed(in:)`.
-  public var committed: [Entry] { raft.count == 1 ? raft[0].rules.logs.committed : [] }
+  public var committed: [Entry] { raft.count == 1 ? raft[0].rules.committed : [] }
 
   /// Returns a server's log, including compacted entries. If the server is down, returns its log at the time of the
   /// crash. A server outside all Raft groups has only the entries in `state(_:)`.
   public func log(_ id: ServerID) -> [Entry] {
-    groupIndex(of: id).map { raft[$0].rules.logs.logs[id.number - 1] } ?? state(id)?.entries ?? []
+    groupIndex(of: id).map { raft[$0].rules.log(of: id) } ?? state(id)?.entries ?? []
   }
 
   /// Returns a server's persistent state, or nil if it is down. The state excludes compacted entries.
@@ -218,38 +221,49 @@ public struct CheckedCluster<Server: RaftServer>: Sendable {
     for index in raft.indices { raft[index].rules.logs.toleratesOldTermCommits = true }
   }
 
-  /// Stops checking that a new leader has all committed entries (§5.4). A run then continues until the leader has
-  /// overwritten such an entry and commits another in its place.
-  package mutating func tolerateIncompleteLeaders() {
-    for index in raft.indices { raft[index].rules.logs.toleratesIncompleteLeaders = true }
-  }
-
   /// Checks a step that `simulation` has just returned, and the server's reply if the event was a request.
   @discardableResult
   package mutating func check(_ step: Step, _ reply: Step.Reply? = nil) throws(Violation) -> Step {
     do throws(Violation) {
+      recordAnswer(reply, in: step)
       try checkRules(for: step)
-      for index in auditors.indices {
-        guard let group = groupIndex(of: step.server) else { break }
-        try auditors[index].check(step, reply, logs: raft[group].rules.logs, in: simulation.world)
-      }
-      if let failure = step.failure {
-        var violation = Violation(
-          .safety(.stateMachineSafety), "\(step.server) stopped: \(failure)",
-          advice: "Can it decode every command in the log, and every snapshot that it writes?")
-        violation.origin = "the replicated state of \(step.server)"
-        throw violation
-      }
-      if case .proposal(let command) = step.event, case .proposal(let answer) = reply {
-        try checkAnswer(answer, to: command, in: step)
-      }
+      if conventions != .onlyHarm { try audit(step, reply) }
     } catch {
-      throw error.caused(by: step)
+      throw recordingHarm(error.caused(by: step))
     }
     if let end, coverage.events >= end {
       throw Violation(.progress(.coverage), "The run was stopped after \(end) events, as requested.")
     }
     return step
+  }
+
+  private mutating func recordAnswer(_ reply: Step.Reply?, in step: Step) {
+    guard case .proposal(let command) = step.event, case .proposal(.accepted(let position)) = reply, step.after != nil,
+      !simulation.world.isWaiting(step.server), let group = groupIndex(of: step.server)
+    else { return }
+    raft[group].rules.harm?.record(command, acceptedAt: position)
+  }
+
+  private mutating func audit(_ step: Step, _ reply: Step.Reply?) throws(Violation) {
+    for index in auditors.indices {
+      guard let group = groupIndex(of: step.server) else { break }
+      try auditors[index].check(step, reply, logs: raft[group].rules.logs, in: simulation.world)
+    }
+    if let failure = step.failure {
+      var violation = Violation(
+        .safety(.stateMachineSafety), "\(step.server) stopped: \(failure)",
+        advice: "Can it decode every command in the log, and every snapshot that it writes?")
+      violation.origin = "the replicated state of \(step.server)"
+      throw violation
+    }
+    if case .proposal(let command) = step.event, case .proposal(let answer) = reply {
+      try checkAnswer(answer, to: command, in: step)
+    }
+  }
+
+  private mutating func recordingHarm(_ violation: Violation) -> Violation {
+    if conventions == .onlyHarm, violation.category == .safety { harm = harm ?? violation }
+    return violation
   }
 
   private mutating func checkRules(for step: Step) throws(Violation) {
@@ -265,7 +279,11 @@ public struct CheckedCluster<Server: RaftServer>: Sendable {
 
   /// Checks the clients' calls. Raft's rules do not, so this matters only to a cluster with its own rule sets.
   package mutating func checkCalls() throws(Violation) {
-    for index in ruleSets.indices { try ruleSets[index].checkCalls(in: simulation) }
+    do throws(Violation) {
+      for index in ruleSets.indices { try ruleSets[index].checkCalls(in: simulation) }
+    } catch {
+      throw recordingHarm(error)
+    }
   }
 }
 

@@ -1,22 +1,27 @@
 /// The conventions that end a run if a server breaks them. The run continues past all others.
 ///
-/// Safety and progress are always checked, and those checks must not assume that any convention holds.
+/// The checks of safety and progress must not assume that any convention holds.
 public enum Conventions: Hashable, Sendable {
   /// Every convention is enforced.
   case all
   /// Only the conventions that belong to these rules are enforced.
   case only([Property])
+  /// The run also continues past every check of a single step, and ends only at harm; see `HarmRules`.
+  case onlyHarm
 
   /// No convention is enforced.
   public static var ignored: Conventions { .only([]) }
 
   /// Returns whether a failure of this check ends the run.
   public func enforces(_ check: Check) -> Bool {
-    guard check.category == .convention, case .only(let rules) = self else { return true }
-    return rules.contains(check.property)
+    switch self {
+    case .all: true
+    case .only(let rules): check.category != .convention || rules.contains(check.property)
+    case .onlyHarm: false
+    }
   }
 
-  /// Throws a violation if `condition` is false, unless the check is a convention that is not enforced.
+  /// Throws a violation if `condition` is false, unless the check is not enforced.
   @inlinable
   public func require(
     _ condition: Bool, _ check: @autoclosure () -> Check, _ explanation: @autoclosure () -> String,

@@ -32,7 +32,6 @@ struct ElectionRules: Sendable {
   private let configuration: Configuration
   private var leaders: [Term: ServerID] = [:]
   private var votes: [Ballot: ServerID] = [:]
-  private var changedBallots: Set<Ballot> = []
   private var candidates: Set<Ballot> = []
   /// The servers that have sent messages as leaders, with the terms of those messages.
   private var senders: Set<Ballot> = []
@@ -46,9 +45,7 @@ struct ElectionRules: Sendable {
   }
 
   mutating func check(_ step: Step) throws(Violation) {
-    if case .message(let message, let sender) = step.event, !isSuperseded(message, from: sender) {
-      try record(message, from: sender, to: step.server)
-    }
+    if case .message(let message, let sender) = step.event { try record(message, from: sender, to: step.server) }
     if step.before?.role != step.after?.role { answeredTerm[step.server.number] = nil }
     try checkTerm(of: step)
     let knownTerm = actedTerm[step.server.number]
@@ -84,47 +81,18 @@ struct ElectionRules: Sendable {
     }
   }
 
-  /// Whether the sender has changed its vote in the message's term. A late arrival must not count as another change.
-  private func isSuperseded(_ message: Message, from sender: ServerID) -> Bool {
-    !changedBallots.isEmpty && changedBallots.contains(Ballot(term: message.term, server: sender))
-  }
-
   private mutating func cast(_ ballot: Ballot, for candidate: ServerID) throws(Violation) {
     let earlier = votes.updateValue(candidate, forKey: ballot) ?? candidate
-    guard earlier != candidate else { return }
-    changedBallots.insert(ballot)
-    try reportWithdrawal(
-      of: ballot, isUnsafe: !hasLost(earlier, in: ballot.term),
+    try require(
+      earlier == candidate, .safety(.oneVote), after: .vote(by: ballot.server, in: ballot.term),
       """
       \(ballot.server) voted for \(candidate) in term \(ballot.term), but it had already voted for \(earlier) in that \
       term.
       """)
   }
 
-  /// Whether another server leads the term. The winner's majority alone rules out a second leader, so a vote for this
-  /// candidate no longer matters.
-  private func hasLost(_ candidate: ServerID, in term: Term) -> Bool {
-    leaders[term] != candidate && !senders.contains(Ballot(term: term, server: candidate))
-      && senders.contains { $0.term == term }
-  }
-
-  /// Whether a server that forgets this vote could help a second candidate win the term. It cannot if it has an entry
-  /// from the term, because its log is then more up-to-date than any candidate's.
-  private func mustKeepVote(for candidate: ServerID, _ server: ServerView) -> Bool {
-    !hasLost(candidate, in: server.term) && server.last.term < server.term && !isAlone(server)
-  }
-
   /// Whether the cluster has one server, and can never get another.
   private func isAlone(_ server: ServerView) -> Bool { server.configuration == nil && configuration.members.count == 1 }
-
-  /// Reports a vote that was changed or forgotten within its term.
-  private func reportWithdrawal(of ballot: Ballot, isUnsafe: Bool, _ explanation: String, line: Int = #line)
-    throws(Violation)
-  {
-    let check: Check = isUnsafe ? .safety(.oneVote) : .convention(.oneVote)
-    try require(
-      !conventions.enforces(check), check, after: .vote(by: ballot.server, in: ballot.term), explanation, line: line)
-  }
 
   /// Rules 4, 5 and 7.
   private mutating func checkSending(_ message: Message, to receiver: ServerID, in step: Step) throws(Violation) {
@@ -143,32 +111,29 @@ struct ElectionRules: Sendable {
     }
     // A removed leader may send messages just before it steps down.
     if let before = step.before, step.isVoluntaryStepDown, message.term == before.term, message.isFromLeader { return }
-    // A request from a term that the sender led is like one that the network has delayed.
-    var isLate: Bool { message.isFromLeader && leaders[message.term] == sender }
     try conventions.require(
-      message.term == after.term,
-      message.isBinding && !isLate && !step.isOutdated(message, to: receiver)
-        ? .safety(.currentTerm) : .convention(.currentTerm),
+      message.term == after.term, .convention(.currentTerm),
       """
       Expected \(sender)'s \(message.kind) to \(receiver) to carry its current term, \(after.term), but it carries \
       term \(message.term).
       """)
     switch message {
     case .requestVote(let request), .requestVoteInTransfer(let request):
-      try conventions.require(
-        request.last == after.last, request.last > after.last ? .safety(.voteRule) : .convention(.voteRule),
-        """
-        Expected \(sender)'s RequestVote to carry its last log position, \(after.last), but it carries \
-        \(request.last).
-        """)
+      var explanation: String {
+        "Expected \(sender)'s RequestVote to carry its last log position, \(after.last), but it has \(request.last)."
+      }
+      try require(request.last <= after.last, .safety(.voteRule), explanation)
+      try conventions.require(request.last == after.last, .convention(.voteRule), explanation)
       let isCandidate = if case .candidate = after.role { true } else { false }
       try conventions.require(
         isCandidate, .convention(.roles),
         "\(sender) sent a RequestVote to \(receiver), but it is \(after.role), not a candidate.")
     case .appendEntries, .installSnapshot:
-      try conventions.require(
-        after.isLeader, isLate ? .convention(.roles) : .safety(.roles),
-        "\(sender) sent \(message.kind.withArticle) to \(receiver), but it is \(after.role), not the leader.")
+      var explanation: String {
+        "\(sender) sent \(message.kind.withArticle) to \(receiver), but it is \(after.role), not the leader."
+      }
+      try require(after.isLeader || leaders[message.term] == sender, .safety(.roles), explanation)
+      try conventions.require(after.isLeader, .convention(.roles), explanation)
     case .appendEntriesReply(let reply): if reply.outcome != .refused { answeredTerm[sender.number] = after.term }
     case .installSnapshotReply(let reply): if reply.outcome != .refused { answeredTerm[sender.number] = after.term }
     default: break
@@ -178,17 +143,10 @@ struct ElectionRules: Sendable {
   /// Checks that a vote goes only to a candidate whose log is at least as up-to-date as the voter's (§5.4.1).
   private func checkGrant(_ reply: RequestVote.Reply, to candidate: ServerID, in step: Step) throws(Violation) {
     guard reply.granted, let request = step.event.voteRequest, let before = step.before else { return }
-    // Repeating a vote does no more than the network, which may duplicate the first reply. Once the term has a leader,
-    // no vote can elect another one.
-    var isHarmless: Bool {
-      before.term == reply.term && before.vote == candidate
-        && (votes[Ballot(term: reply.term, server: step.server)] == candidate || leaders[reply.term] != nil)
-    }
-    // A design may choose the target of a transfer so carefully that voters need not check its log. If it is wrong,
-    // `LogRules` finds a leader that lacks a committed entry.
-    let isTransfer = if case .message(.requestVoteInTransfer, _) = step.event { true } else { false }
-    try conventions.require(
-      request.last >= before.last, isHarmless || isTransfer ? .convention(.voteRule) : .safety(.voteRule),
+    // Repeating a vote does no more than the network, which may duplicate the first reply.
+    guard votes[Ballot(term: reply.term, server: step.server)] != candidate else { return }
+    try require(
+      request.last >= before.last, .safety(.voteRule),
       """
       \(candidate)'s log ends at \(request.last), so it is less up-to-date than \(step.server)'s log, which ends at \
       \(before.last). Expected \(step.server) to refuse, but it granted the vote.
@@ -213,14 +171,10 @@ struct ElectionRules: Sendable {
         : "\(id)'s term decreased from \(minTerm) to \(after.term).")
     if case .message(let message, _) = step.event {
       if step.isIgnoredVoteRequest { return try checkIsIgnored(message, in: step) }
-      // Ignoring a message is as safe as losing it, but acting on it in an older term is not.
-      var isActedOn: Bool {
-        (after.vote, after.last, after.commitIndex) != (step.before?.vote, step.before?.last, step.before?.commitIndex)
-      }
       // A server from a later lab may be sticky without reporting it.
       if conventions != .all, step.event.voteRequest != nil, !step.isChange, step.effects.isEmpty { return }
       try conventions.require(
-        after.term >= message.term, isActedOn ? .safety(.termRule) : .convention(.termRule),
+        after.term >= message.term, .convention(.termRule),
         """
         \(id) received \(message.kind.withArticle) with term \(message.term). Expected it to adopt that term, but it \
         \(after.term == minTerm ? "stayed in" : "moved to") term \(after.term).
@@ -259,21 +213,19 @@ struct ElectionRules: Sendable {
     let ballot = Ballot(term: after.term, server: id)
     if let before = step.before, before.term == after.term, let vote = before.vote, after.vote != vote {
       let now = after.vote.map { "changed its vote to \($0)" } ?? "cleared its vote"
-      // No candidate can count a vote that was never sent.
-      let isCast = votes[ballot] == vote || leaders[after.term] == id
-      try reportWithdrawal(
-        of: ballot, isUnsafe: isCast && mustKeepVote(for: vote, after),
+      try conventions.require(
+        false, .convention(.oneVote),
         "\(id) voted for \(vote) in term \(after.term), but then \(now) in the same term.")
     }
     if step.event == .boot, let vote = votes[ballot], after.vote != vote {
       let now = after.vote.map { "a vote for \($0)" } ?? "no vote"
-      try reportWithdrawal(
-        of: ballot, isUnsafe: mustKeepVote(for: vote, after),
+      try require(
+        false, .safety(.oneVote), after: .vote(by: id, in: after.term),
         "\(id) voted for \(vote) in term \(after.term), but after a crash it restarted in that term with \(now).")
     }
     if case .follower(let leader) = after.role { return try checkFollowed(leader, of: id, in: after.term) }
     try conventions.require(
-      after.vote == id, mustKeepVote(for: id, after) ? .safety(.oneVote) : .convention(.oneVote),
+      after.vote == id, .convention(.oneVote),
       "\(id) is \(after.role) in term \(after.term), but has not voted for itself.")
   }
 
@@ -359,12 +311,6 @@ extension Step {
     return message.term <= before.term
   }
 
-  /// Whether a reply has a lower term than its request. The receiver has left that term, and must discard the reply.
-  fileprivate func isOutdated(_ reply: Message, to receiver: ServerID) -> Bool {
-    guard case .message(let request, receiver) = event else { return false }
-    return !reply.isFromLeader && reply.term < request.term
-  }
-
   /// Whether the event is a RequestVote or PreVote that the server must ignore. Stickiness does not apply to the
   /// candidate in a leadership transfer.
   package var isIgnoredVoteRequest: Bool {
@@ -373,19 +319,6 @@ extension Step {
     let protectsLeader = before.isSticky && message.kind != .requestVoteInTransfer
     let mayHaveLostDisk = (before.last, before.configuration) == (.origin, Configuration.none)
     return protectsLeader || mayHaveLostDisk
-  }
-}
-
-extension Message {
-  /// Whether the receiver may store entries, or count a vote or an acknowledgment, because of the message's term.
-  fileprivate var isBinding: Bool {
-    switch self {
-    case .appendEntries, .installSnapshot, .requestVote, .requestVoteInTransfer, .confirmLeadershipReply: true
-    case .requestVoteReply(let reply): reply.granted
-    case .appendEntriesReply(let reply): if case .matched = reply.outcome { true } else { false }
-    case .installSnapshotReply(let reply): if case .installed = reply.outcome { true } else { false }
-    default: false
-    }
   }
 }
 

@@ -84,19 +84,21 @@ extension LogRules {
     let leader = step.server
     let id = follower.id
     let match = follower.matchIndex
-    try conventions.require(
-      !isNew || match == .zero, check(forUnproven: match, in: step),
-      """
-      \(leader) was just elected and knows nothing about \(id)'s log. Expected its matchIndex for \(id) to be 0, but \
-      it is \(match).
-      """)
+    if isNew, match > .zero {
+      let explanation = """
+        \(leader) was just elected and knows nothing about \(id)'s log. Expected its matchIndex for \(id) to be 0, but \
+        it is \(match).
+        """
+      try require(match <= knownCommitIndex(before: step), .safety(.followerProgress), explanation)
+      try conventions.require(false, .convention(.followerProgress), explanation)
+    }
     try conventions.require(
       match >= earlier || isProgressReset(follower, of: leader, from: earlier, in: step),
       .convention(.followerProgress),
       "Expected \(leader)'s matchIndex for \(id) not to decrease, but it went from \(earlier) to \(match).")
   }
 
-  /// Rule 8: nextIndex is within the log, and matchIndex is accurate.
+  /// Rule 8: nextIndex is within the log, and a matchIndex that could commit an entry is accurate.
   private func checkFollower(
     _ follower: Status.Follower, _ view: ServerView, in step: Step
   ) throws(Violation) {
@@ -105,21 +107,20 @@ extension LogRules {
     let match = follower.matchIndex
     let next = follower.nextIndex
     try conventions.require(
-      match < next && next <= view.last.index.next,
-      match > view.last.index ? .safety(.followerProgress) : .convention(.followerProgress),
+      match < next && next <= view.last.index.next, .convention(.followerProgress),
       """
       \(leader)'s log ends at \(view.last). Expected matchIndex < nextIndex ≤ \(view.last.index.next) for \(id), but \
       matchIndex is \(match) and nextIndex is \(next).
       """)
     // A follower in a higher term may have truncated its log. This leader is deposed but does not know it yet.
-    guard match > .zero, terms[id.number - 1] == view.term, !isOutdated(id, at: leader) else { return }
-    let log = logs[leader.number - 1]
-    let position = LogPosition(term: log[Int(match.number) - 1].term, index: match)
-    guard !logs[id.number - 1].holds(position), case let check = check(forUnproven: match, in: step),
-      conventions.enforces(check)
-    else { return }
+    guard match > knownCommitIndex(before: step), terms[id.number - 1] == view.term, !isOutdated(id, at: leader) else {
+      return
+    }
+    let entry = logs[leader.number - 1].dropFirst(match.intValue - 1).first
+    let position = LogPosition(term: entry?.term ?? view.term, index: match)
+    guard !logs[id.number - 1].holds(position) else { return }
     var violation = Violation(
-      check,
+      .safety(.followerProgress),
       """
       \(leader)'s matchIndex for \(id) is \(match). Expected \(id)'s log to contain entry \(position), but it does \
       not. That log ends at \(logs[id.number - 1].lastPosition).
@@ -128,11 +129,6 @@ extension LogRules {
       violation.origin = "why \(id) acknowledged index \(match) in its \(reply.kind)"
     }
     throw violation
-  }
-
-  /// A matchIndex that covers only committed entries cannot commit another one.
-  private func check(forUnproven match: Index, in step: Step) -> Check {
-    match > knownCommitIndex(before: step) ? .safety(.followerProgress) : .convention(.followerProgress)
   }
 
   /// Rule 7.
@@ -152,7 +148,8 @@ extension LogRules {
     }
     let quorumIndex = quorumMatchIndex(id, view)
     try conventions.require(
-      quorumIndex <= view.commitIndex || log[Int(quorumIndex.number) - 1].term != view.term, .convention(.replication),
+      quorumIndex <= view.commitIndex || !log.holds(LogPosition(term: view.term, index: quorumIndex)),
+      .convention(.replication),
       """
       According to matchIndex, a majority stores \(id)'s log through index \(quorumIndex), and that entry is from \
       \(id)'s current term. Expected its commit index to be \(quorumIndex), but it is \(view.commitIndex).
@@ -164,7 +161,7 @@ extension LogRules {
     guard let before = step.before, let after = step.after, !before.isLeader, !after.isLeader else { return }
     switch step.event {
     case .resumption: return
-    case .message(let message, _) where message.isFromLeader: return
+    case .message(.appendEntries, _): return
     default:
       guard let shortfall = quorumShortfall(for: position, in: after.configuration ?? configuration) else { return }
       throw Violation(.safety(.leaderCompleteness), "\(step.server) committed entry \(position). \(shortfall)")

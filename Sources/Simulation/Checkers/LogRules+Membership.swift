@@ -20,16 +20,16 @@ extension LogRules {
   func checkConfiguration(of step: Step, _ change: LogChange) throws(Violation) {
     guard let after = step.after, let actual = after.configuration else { return }
     let (configuration, index) = configuration(of: step.server, base: after.base)
-    // Only the voters determine a quorum.
-    try require(
-      actual == configuration,
-      actual == .none || actual.groups == configuration.groups
-        ? .progress(.latestConfiguration) : .safety(.latestConfiguration),
+    var explanation: String {
       """
       Expected \(step.server) to use \(configuration), \
       \(index == .zero ? "its initial or snapshot configuration" : "the configuration at log index \(index)"), but it \
       uses \(actual).
-      """)
+      """
+    }
+    // Only the voters determine a quorum.
+    try require(actual == .none || actual.groups == configuration.groups, .safety(.latestConfiguration), explanation)
+    try require(actual == configuration, .progress(.latestConfiguration), explanation)
     if case .reset = step.event { return }
     // One message can depose a leader and give it the next leader's configurations.
     if case .message(let message, _) = step.event, message.isFromLeader, !after.isLeader { return }
@@ -48,37 +48,33 @@ extension LogRules {
         previousIndex = index
         continue
       }
-      // A configuration that leaves the quorums as they are is harmless, whenever it is appended.
-      let changesQuorums = configuration.groups != previous.groups
-      var isOverlap: Bool {
-        changesQuorums
-          && previous.groups != self.configuration(of: step.server, at: after.commitIndex, base: after.base).groups
-      }
-      let isSingleStep = changesQuorums && !previous.isJoint && !configuration.isJoint
-      try conventions.require(
-        previousIndex <= after.commitIndex, isOverlap ? .safety(.oneChange) : .convention(.oneChange),
-        """
-        \(step.server) appended configuration \(configuration) at index \(index) while the configuration at index \
-        \(previousIndex) was still uncommitted.
-        """)
-      let commitIndex = after.commitIndex.intValue
-      try conventions.require(
-        commitIndex > 0 && logs[step.server.number - 1][commitIndex - 1].term == entry.term,
-        isSingleStep ? .safety(.oneChange) : .convention(.oneChange),
-        """
-        \(step.server) appended configuration \(configuration) before committing an entry from its own term, \
-        \(entry.term).
-        """)
-      try conventions.require(
-        previous.isFollowed(by: configuration),
-        previous.sharesQuorums(with: configuration) ? .convention(.succession) : .safety(.succession),
-        """
-        Expected configurations in the order C_old, C_old,new, C_new, but \(step.server) appended \(configuration) \
-        after \(previous).
-        """)
+      try checkChange(from: previous, at: previousIndex, to: configuration, at: index, in: step, after)
       previous = configuration
       previousIndex = index
     }
+  }
+
+  /// Checks one new configuration. It is harmless if it leaves the quorums as they are, whenever it is appended.
+  private func checkChange(
+    from previous: Configuration, at previousIndex: Index, to next: Configuration, at index: Index, in step: Step,
+    _ leader: ServerView
+  ) throws(Violation) {
+    let id = step.server
+    let change = "\(id) appended configuration \(next) at index \(index)"
+    let overlap = "\(change) while the configuration at index \(previousIndex) was still uncommitted."
+    let tooEarly = "\(change) before committing an entry from its own term, \(leader.term)."
+    let disorder = "Expected configurations in the order C_old, C_old,new, C_new, but \(change) after \(previous)."
+    let isReady = logs[id.number - 1].holds(LogPosition(term: leader.term, index: leader.commitIndex))
+    if next.groups != previous.groups {
+      let committed = configuration(of: id, at: leader.commitIndex, base: leader.base)
+      try require(
+        previousIndex <= leader.commitIndex || previous.groups == committed.groups, .safety(.oneChange), overlap)
+      try require(isReady || previous.isJoint || next.isJoint, .safety(.oneChange), tooEarly)
+      try require(previous.isFollowed(by: next) || previous.sharesQuorums(with: next), .safety(.succession), disorder)
+    }
+    try conventions.require(previousIndex <= leader.commitIndex, .convention(.oneChange), overlap)
+    try conventions.require(isReady, .convention(.oneChange), tooEarly)
+    try conventions.require(previous.isFollowed(by: next), .convention(.succession), disorder)
   }
 
   private func indexOfConfiguration(in change: LogChange, of id: ServerID) -> Index {

@@ -3,8 +3,8 @@ import Vocabulary
 
 /// Checks how a follower handles AppendEntries (Figure 2, AppendEntries RPC, Receiver implementation).
 ///
-/// A follower may rely on what its own leader sends, and on how that leader reads a reply. A departure from Figure 2 is
-/// therefore unsafe only if it does harm in this run, and otherwise breaks a convention.
+/// Safety needs a follower to keep what matches its leader's log, and to acknowledge and commit nothing else. The rest
+/// of Figure 2 is a convention.
 extension LogRules {
   /// Checks the follower's log, its reply, and its commit index.
   func checkReceiver(of request: AppendEntries, _ change: LogChange, in step: Step) throws(Violation) {
@@ -56,35 +56,32 @@ extension LogRules {
   ) throws(Violation) {
     let start = Int(request.previous.index.number)
     let matching = zip(log[start...], request.entries).prefix { $0.term == $1.term }.count
-    let isComplete = matching == request.entries.count
-    let removed = isComplete ? 0 : log.count - start - matching
-    try conventions.require(
-      change.removed.isEmpty || !isComplete,
-      isObsolete(change, in: request.term) ? .convention(.durability) : .safety(.durability),
-      """
+    let expected = request.entries[matching...]
+    let removed = expected.isEmpty ? 0 : log.count - start - matching
+    guard change.removed.count != removed || !change.added.elementsEqual(expected) else { return }
+    let hasSameCounts = change.removed.count == removed && change.added.count == expected.count
+    let explanation =
+      expected.isEmpty && !change.removed.isEmpty
+      ? """
       \(id) already has every entry in the request, which may be stale. Expected its log to stay unchanged, but it \
       removed the entries starting at index \(change.kept + 1), which it may have acknowledged.
-      """)
-    let expected = request.entries[matching...]
-    let hasSameCounts = change.removed.count == removed && change.added.count == expected.count
-    // A follower may safely do only a part of the work, provided that it does not acknowledge the rest.
-    var isPartial: Bool {
-      guard !change.added.isEmpty else { return change.kept >= start + matching }
-      return change.removed.count == removed && expected.starts(with: change.added)
-    }
-    try conventions.require(
-      change.removed.count == removed && change.added.elementsEqual(expected),
-      isPartial ? .convention(.logMatching) : .safety(.logMatching),
       """
+      : """
       \(id) received \(count(request.entries.count)) after \(request.previous). Expected it to keep \
       \(count(log.count - removed)), remove \(removed) that conflict and append \(expected.count), but it kept \
       \(change.kept), removed \(change.removed.count) and appended \
       \(change.added.count)\(hasSameCounts ? " with different contents" : "").
-      """)
+      """
+    let rule: Property = expected.isEmpty && !change.removed.isEmpty ? .durability : .logMatching
+    try require(change.removed.count <= removed || isObsolete(change, in: request.term), .safety(rule), explanation)
+    try require(
+      change.added.isEmpty || change.kept == start + matching && expected.starts(with: change.added),
+      .safety(.logMatching), explanation)
+    try conventions.require(false, .convention(rule), explanation)
   }
 
-  /// Returns whether the removed entries are from earlier terms, and lie beyond the log that this term's leader had when
-  /// it was elected. None of them can be committed.
+  /// Returns whether the removed entries are from earlier terms, and lie beyond the log that this term's leader had
+  /// when it was elected. None of them can be committed.
   private func isObsolete(_ change: LogChange, in term: Term) -> Bool {
     change.kept >= inheritedCounts[term] ?? .max && change.removed.allSatisfy { $0.term < term }
   }
@@ -136,21 +133,24 @@ extension LogRules {
       \(id) is in term \(term). Expected it to refuse a request from the leader of term \(request.term), but it \
       accepted the request.
       """)
+    var explanation: String {
+      isStored
+        ? "\(id) reported a match through index \(index), but stores the leader's entries only through \(verified)."
+        : missingRefusal(of: request.term, in: step, "reported a match") ?? """
+          \(id) has no entry at the request's previous position, \(request.previous), but replied that its log matches \
+          through index \(index).
+          """
+    }
     // Every leader counts an acknowledgment of the entries that it sent. It may ignore any other claim, so
     // `checkLeader` judges those.
-    let isFalseCopy =
-      request.term == term && min(index, request.lastIndex) > max(verified, request.previous.index, request.commitIndex)
-    let check: Check = isFalseCopy ? .safety(.logMatching) : .convention(.logMatching)
+    let claimed = min(index, request.lastIndex)
+    try require(
+      request.term != term || claimed <= max(verified, request.previous.index, request.commitIndex),
+      .safety(.logMatching), explanation)
     try conventions.require(
-      isStored, check,
-      missingRefusal(of: request.term, in: step, "reported a match") ?? """
-        \(id) has no entry at the request's previous position, \(request.previous), but replied that its log matches \
-        through index \(index).
-        """, advice: staleAdvice(for: request.term, in: step))
+      isStored && claimed <= verified, .convention(.logMatching), explanation,
+      advice: staleAdvice(for: request.term, in: step))
     guard isStored else { return }
-    try conventions.require(
-      min(index, request.lastIndex) <= verified, check,
-      "\(id) reported a match through index \(index), but stores the leader's entries only through index \(verified).")
     try conventions.require(
       // Committed entries match every leader's log.
       index <= max(request.lastIndex, step.before?.commitIndex ?? .zero), .convention(.followerProgress),
@@ -195,19 +195,18 @@ extension LogRules {
     guard let before = step.before?.commitIndex, let after = step.after?.commitIndex else { return }
     let id = step.server
     let expected = isStored ? max(before, min(request.commitIndex, request.lastIndex, verified)) : before
-    var isCommitted: Bool {
-      if after <= max(knownCommitIndex(before: step), min(request.commitIndex, verified)) { return true }
-      let log = logs[id.number - 1]
-      // Even a deposed leader's commit index is true of the entries that it vouches for.
-      let isVouchedFor = log.holds(request.previous) && after <= min(request.commitIndex, request.previous.index)
-      return after.intValue <= change.kept && (isVouchedFor || committed.starts(with: log.prefix(after.intValue)))
-    }
-    try conventions.require(
-      after == expected, isCommitted ? .convention(.replication) : .safety(.stateMachineSafety),
-      """
+    guard after != expected else { return }
+    let explanation = """
       \(id) had commit index \(before) and received a request that ends at index \(request.lastIndex), with \
       leaderCommit \(request.commitIndex).\(isStored ? "" : " The request must be rejected.") Expected its commit \
       index to be \(expected), but it is \(after).
-      """, advice: isCommitted && (after < before || after > expected) ? Property.commitIndex.advice : nil)
+      """
+    try require(
+      after <= max(knownCommitIndex(before: step), min(request.commitIndex, verified))
+        || after.intValue <= change.kept && committed.starts(with: logs[id.number - 1].prefix(after.intValue)),
+      .safety(.stateMachineSafety), explanation)
+    try conventions.require(
+      false, .convention(.replication), explanation,
+      advice: after < before || after > expected ? Property.commitIndex.advice : nil)
   }
 }

@@ -77,8 +77,7 @@ extension LogRules {
       """)
     let configuration = configuration(at: last.index)
     try require(
-      snapshot.metadata.configuration == configuration,
-      snapshot.metadata.configuration == .none ? .progress(.compaction) : .safety(.compaction),
+      snapshot.metadata.configuration == configuration, .safety(.compaction),
       """
       Expected \(id)'s snapshot through \(last) to contain \(configuration), the configuration as of that entry, but \
       it contains \(snapshot.metadata.configuration).
@@ -96,8 +95,7 @@ extension LogRules {
     let isNew = index > before.base.index && index <= before.commitIndex
     if after.base == before.base, mayPostponeCompaction(step.server, in: after) { return }
     try conventions.require(
-      after.base.index == (isNew ? index : before.base.index),
-      after.base.index <= index ? .convention(.compaction) : .safety(.compaction),
+      after.base.index == (isNew ? index : before.base.index), .convention(.compaction),
       """
       \(step.server)'s log began after \(before.base), its commit index was \(before.commitIndex), and its state \
       machine returned a snapshot through index \(index). Expected the log to begin after index \
@@ -182,16 +180,12 @@ extension LogRules {
       to stay unchanged, but it changed starting at index \(change.kept + 1).
       """)
     let expected = isHeld || isInstalled ? max(before.commitIndex, last.index) : before.commitIndex
-    // A snapshot proves that its entries are committed, even if its sender has been deposed.
-    let verified = max(
-      knownCommitIndex(before: step), isInstalled || logs[serverIndex].holds(last) ? last.index : .zero)
     var premise: String {
       if isHeld || isInstalled { return "has all of the state in" }
       return isCurrent ? "does not have all of the state in" : "is in a higher term than the sender of"
     }
     try conventions.require(
-      after.commitIndex == expected,
-      after.commitIndex <= verified ? .convention(.installation) : .safety(.stateMachineSafety),
+      after.commitIndex == expected, .convention(.installation),
       """
       \(id) \(premise) the snapshot through \(last), and its commit index was \(before.commitIndex). Expected its \
       commit index to be \(expected), but it is \(after.commitIndex).
@@ -210,13 +204,11 @@ extension LogRules {
     if isComplete || isInstalled { incoming[serverIndex] = IncomingSnapshot() }
   }
 
-  /// Step 7 in Figure 13. Keeping the conflicting entries after the snapshot does no harm, unless they move.
+  /// Step 7 in Figure 13.
   private func checkDiscarded(by id: ServerID, _ change: LogChange, installing last: LogPosition) throws(Violation) {
-    let remaining = change.added.dropFirst(last.index.intValue - change.kept)
+    let remaining = change.added.dropFirst(max(0, last.index.intValue - change.kept))
     try conventions.require(
-      remaining.isEmpty,
-      logs[id.number - 1].dropFirst(last.index.intValue).starts(with: remaining)
-        ? .convention(.logMatching) : .safety(.logMatching),
+      remaining.isEmpty, .convention(.logMatching),
       """
       \(id) installed a snapshot through \(last), an entry that its log did not contain. Expected it to discard its \
       log (Figure 13), but it has \(count(remaining.count)) after the snapshot. In other logs, those entries follow a \

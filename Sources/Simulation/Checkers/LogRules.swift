@@ -41,8 +41,6 @@ package struct LogRules: Sendable {
   private(set) var digests: [UInt64] = [0]
   /// The snapshots that state machines have taken, keyed by last index.
   var snapshots: [Index: [[UInt8]]] = [:]
-  /// Samples of the servers' own state machines (lesson 6), keyed by applied index, with the server of each sample.
-  var states: [Index: (data: [UInt8], owner: ServerID)] = [:]
   /// The snapshot that each server is receiving.
   var incoming: [IncomingSnapshot]
   /// The latest term in which each server received an InstallSnapshot reply.
@@ -73,8 +71,6 @@ package struct LogRules: Sendable {
   var unknown: ServerSet
   /// See `CheckedCluster.tolerateOldTermCommits()`.
   var toleratesOldTermCommits = false
-  /// See `CheckedCluster.tolerateIncompleteLeaders()`.
-  var toleratesIncompleteLeaders = false
 
   /// Creates the checker for `count` servers. `compactsLog` is true if the servers support log compaction.
   init(_ configuration: Configuration, servers count: Int, compactsLog: Bool = false) {
@@ -167,7 +163,7 @@ package struct LogRules: Sendable {
     if step.event == .boot { return try checkRecovery(change, in: step) }
     let id = step.server
     try require(
-      change.removed.isEmpty, step.after?.isLeader == true ? .safety(.leaderAppendOnly) : .safety(.logMatching),
+      change.removed.isEmpty, .safety(step.after?.isLeader == true ? .leaderAppendOnly : .logMatching),
       """
       \(id) is \(step.after?.role.description ?? "down"). Expected this event to remove no entries from its log, but \
       it removed the entries starting at index \(change.kept + 1).
@@ -230,7 +226,7 @@ package struct LogRules: Sendable {
     guard let offset = commitTerms.lastIndex(where: { $0 < after.term }) else { return }
     let last = LogPosition(term: committed[offset].term, index: Index(UInt64(offset + 1)))
     try require(
-      log.holds(last) || toleratesIncompleteLeaders, .safety(.leaderCompleteness), after: .commit(last.index),
+      log.holds(last), .safety(.leaderCompleteness), after: .commit(last.index),
       "\(step.server) became the leader of term \(after.term), but its log lacks the committed entry \(last).")
   }
 

@@ -50,8 +50,6 @@ public struct Property: Hashable, Sendable {
     let sentence: String? =
       switch kind {
       case .safety: "Required for \(protocolName)'s safety."
-      case .courseChoice where consequence != nil:
-        "The details are a choice of this course, but some violations are unsafe."
       case .courseChoice: "A choice of this course, not required for \(protocolName)'s safety."
       case nil: nil
       }

@@ -26,7 +26,7 @@ public struct Violation: Error, Hashable {
   package var site: CheckSite
   /// What the check covers, if the title of its test does not describe it.
   package var checkTitle: String?
-  /// The input that the test wrote itself, if that matters for the category.
+  /// The first input that the test wrote itself before the violation, if there was any.
   package var scriptedInput: String?
 
   /// Creates a violation whose category is inferred from the property.
@@ -58,7 +58,8 @@ public struct Violation: Error, Hashable {
 
   /// The rule, its source and the category, such as "Election Safety (§5.2, Figure 3; safety)".
   package var title: String {
-    "\(property.name) (\(property.section); \(category == .convention ? "this check is a " : "")\(category))"
+    let prefix = category == .convention ? "this check is a " : category == .rule ? "a broken " : ""
+    return "\(property.name) (\(property.section); \(prefix)\(category))"
   }
 
   /// Returns a copy of the violation that is attributed to the given step.

@@ -32,15 +32,14 @@ struct CallRules: Sendable {
     switch (command, JournalResult(outcome)) {
     case (.write(let edits), .written(let index)?):
       let batches = sent[call.client, default: []].filter { $0.edits == edits && $0.index == index }
-      guard let batch = batches.max(by: { ($0.epoch, $0.segment) < ($1.epoch, $1.segment) }) else {
-        throw Violation(
-          .safety(.acknowledgedEdits),
-          """
-          \(call.client) acknowledged \(edits.inWords) at index \(index). Expected a majority to store it, but no node \
-          has received it for that index.
-          """, advice: "Which index did the writer send with the batch, and when and how does it report the result?")
-      }
-      try segments.acknowledge(batch)
+      let batch = batches.max { ($0.epoch, $0.segment) < ($1.epoch, $1.segment) }
+      try segments.conventions.require(
+        batch != nil, .safety(.acknowledgedEdits),
+        """
+        \(call.client) acknowledged \(edits.inWords) at index \(index). Expected a majority to store it, but no node \
+        has received it for that index.
+        """, advice: "Which index did the writer send with the batch, and when and how does it report the result?")
+      try segments.acknowledge(batch ?? Batch(edits: edits, index: index, segment: index, epoch: .zero))
     case (.read, .log(let log)?): try check(log, readBy: call.client, after: count, against: segments)
     case (.takeOver, .started?), (.roll, .started?): break
     case (_, let result):
@@ -64,14 +63,12 @@ struct CallRules: Sendable {
         Expected \(client) to read consecutive segments from index 1, with only the last one unfinalized, but it read \
         \(segment) \(previous.map { "after \($0)" } ?? "first").
         """)
-      try require(
+      try segments.conventions.require(
         !segment.isFinalized || segments.isFinalized(segment), .safety(.journalReads),
         "\(client) read \(segment). Expected some node to have finalized those edits, but none has.")
       previous = segment
     }
-    guard let missing = segments.acknowledged.prefix(count).first(where: { !log.contains(where: $0.isIn) }) else {
-      return
-    }
+    guard let missing = segments.acknowledged.prefix(count).first(where: { !$0.isIn(journal: log) }) else { return }
     throw Violation(
       .safety(.journalReads),
       """

@@ -15,6 +15,8 @@ struct EpochRules: Sendable {
   private var grantees: [Grant: ClientID] = [:]
   /// The highest epoch that each node has granted or executed a request from.
   private var promises: [ServerID: Epoch] = [:]
+  /// The client that used each epoch first.
+  private var writers: [Epoch: ClientID] = [:]
 
   init(nodes: ServerSet) { self.nodes = nodes }
 
@@ -28,10 +30,9 @@ struct EpochRules: Sendable {
     case .segment(_, _, let epoch): try raisePromise(of: node, to: epoch, for: request)
     case .newEpoch(let epoch):
       if let earlier = grantees.updateValue(client, forKey: Grant(epoch: epoch, node: node)) {
-        // Repeating a grant to the same client cannot give the epoch a second writer.
-        try conventions.require(
-          false, earlier == client ? .convention(.oneWriter) : .safety(.oneWriter),
-          "Expected \(node) to grant epoch \(epoch) only once, but it granted it to \(earlier) and then to \(client).")
+        let grants = "Expected \(node) to grant epoch \(epoch) only once, but it granted it to \(earlier) and then"
+        try conventions.require(earlier == client, .safety(.oneWriter), "\(grants) to \(client).")
+        try conventions.require(false, .convention(.oneWriter), "\(grants) again.")
       }
       try raisePromise(of: node, to: epoch, for: request)
     }
@@ -40,7 +41,7 @@ struct EpochRules: Sendable {
   private mutating func raisePromise(of node: ServerID, to epoch: Epoch, for request: JournalRequest) throws(Violation)
   {
     let promise = promises[node] ?? .zero
-    try require(
+    try conventions.require(
       epoch >= promise, .safety(.fencing),
       "\(node) has promised epoch \(promise). Expected it to refuse \"\(request)\", but it executed the request.")
     promises[node] = epoch
@@ -49,7 +50,7 @@ struct EpochRules: Sendable {
   /// Checks the promise that a node shows after an event.
   func checkPromise(_ shown: Epoch, of node: ServerID) throws(Violation) {
     let promise = promises[node] ?? .zero
-    try require(
+    try conventions.require(
       shown >= promise, .safety(.fencing),
       """
       \(node) has granted or executed a request from epoch \(promise). Expected its promise to be at least that high, \
@@ -57,10 +58,12 @@ struct EpochRules: Sendable {
       """)
   }
 
-  /// Checks that a client that uses an epoch was granted it by a majority.
-  func checkOwner(of epoch: Epoch, is client: ClientID) throws(Violation) {
+  /// Checks that a client that uses an epoch is the only one, and was granted it by a majority.
+  mutating func checkOwner(of epoch: Epoch, is client: ClientID) throws(Violation) {
+    let other = writers.updateValue(client, forKey: epoch) ?? client
+    try require(other == client, .safety(.oneWriter), "\(other) and \(client) are both writers of epoch \(epoch).")
     func hasGranted(_ node: ServerID) -> Bool { grantees[Grant(epoch: epoch, node: node)] == client }
-    try require(
+    try conventions.require(
       nodes.majoritySatisfies(hasGranted), .safety(.oneWriter),
       """
       \(client) uses epoch \(epoch). Expected a majority to have granted it that epoch, but only \

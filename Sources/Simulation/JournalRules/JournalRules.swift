@@ -5,6 +5,9 @@
 // sending a read to a copy of the node, and passes them to `SegmentRules`. `CallRules` compares what the clients report
 // to their users with those segments.
 //
+// Harm is an epoch with two writers, finalized copies that differ, or a read that has a gap or misses an acknowledged
+// edit. Those checks use `require`. All others use `conventions.require`, so that a search for harm can pass them.
+//
 // Start with `check(_:in:)` below.
 
 import Checkers
@@ -111,10 +114,10 @@ public struct JournalRules: RuleSet {
       switch effect {
       case .write:
         // A node that has already saved the request's changes may only be compacting its files.
-        let isUnsafe = isBinding && progress[node]?.hasSynced != true
+        var explanation: String { "Expected \(node) to write before it replied, but it replied first." }
         try conventions.require(
-          !hasReplied, isUnsafe ? .safety(.persistBeforeReply) : .convention(.persistBeforeReply),
-          "Expected \(node) to write before it replied, but it replied first.")
+          !isBinding || progress[node]?.hasSynced == true, .safety(.persistBeforeReply), explanation)
+        try conventions.require(!hasReplied, .convention(.persistBeforeReply), explanation)
         progress[node]?.hasUnsyncedWrites = true
       case .sync:
         progress[node]?.hasUnsyncedWrites = false
@@ -123,8 +126,7 @@ public struct JournalRules: RuleSet {
         let reply = JournalReply(response)
         isBinding = reply?.isBinding == true
         try conventions.require(
-          progress[node]?.hasUnsyncedWrites != true,
-          isBinding ? .safety(.persistBeforeReply) : .convention(.persistBeforeReply),
+          !isBinding || progress[node]?.hasUnsyncedWrites != true, .safety(.persistBeforeReply),
           "Expected \(node) to sync its disk before it replied, but it replied first.")
         hasReplied = true
         guard let request = progress[node]?.request else { continue }

@@ -18,6 +18,11 @@ struct Batch: Hashable, Sendable, CustomStringConvertible {
     copy.first == segment && index >= segment && copy.edits.dropFirst(segment.distance(to: index)).starts(with: edits)
   }
 
+  /// Returns whether a reader's journal has the batch at its index, in whichever segment.
+  func isIn(journal: [Segment]) -> Bool {
+    journal.contains { $0.first <= index && $0.edits.dropFirst($0.first.distance(to: index)).starts(with: edits) }
+  }
+
   /// Returns whether a recovery could prefer this copy to those that contain the batch, and so lose it.
   func isThreatened(by copy: Segment) -> Bool {
     guard copy.first == segment else { return copy.first > segment && copy.first < end }
@@ -48,10 +53,12 @@ struct SegmentRules: Sendable {
   func checkRecovered(_ recovered: [Segment], by node: ServerID) throws(Violation) {
     guard let before = copies[node]?.filter({ !$0.edits.isEmpty }) else { return }
     let after = recovered.filter { !$0.edits.isEmpty }
-    try conventions.require(
-      after == before, after.preserves(before) ? .convention(.durability) : .safety(.durability),
+    guard after != before else { return }
+    let explanation =
       "Expected \(node) to restart with \(before.inWords), but it restarted with \(after.inWords)."
-        + after.hiddenDifference(from: before))
+      + after.hiddenDifference(from: before)
+    try conventions.require(after.preserves(before), .safety(.durability), explanation)
+    try conventions.require(false, .convention(.durability), explanation)
   }
 
   /// Checks a node's copies after an event.
@@ -64,7 +71,7 @@ struct SegmentRules: Sendable {
     guard new != old else { return }
     let unchanged = zip(old, new).prefix { $0 == $1 }.count
     for copy in old[unchanged...] where copy.isFinalized {
-      try require(
+      try conventions.require(
         new.contains { $0.first == copy.first && $0.isFinalized }, .safety(.finalizedSegments),
         "Expected \(node) to keep \(copy), but it now has \(new.filter { $0.first == copy.first }.inWords).")
     }
@@ -79,11 +86,12 @@ struct SegmentRules: Sendable {
     guard let other = finalized.first(where: { $0.copy.first == copy.first || $0.copy.overlaps(copy) }) else {
       return finalized.append((copy, node))
     }
+    try conventions.require(
+      other.copy.first == copy.first, .safety(.finalizedSegments),
+      "\(other.node) has \(other.copy). Expected no finalized segment to overlap it, but \(node) has \(copy).")
     try require(
-      other.copy.first == copy.first && other.copy.edits == copy.edits, .safety(.finalizedSegments),
-      other.copy.first == copy.first
-        ? "\(other.node) has \(other.copy). Expected \(node)'s finalized copy to be equal, but it is \(copy)."
-        : "\(other.node) has \(other.copy). Expected no finalized segment to overlap it, but \(node) has \(copy).")
+      other.copy.first != copy.first || other.copy.edits == copy.edits, .safety(.finalizedSegments),
+      "\(other.node) has \(other.copy). Expected \(node)'s finalized copy to be equal, but it is \(copy).")
   }
 
   /// Returns whether a copy equals one that some node has finalized.
@@ -96,7 +104,7 @@ struct SegmentRules: Sendable {
     func hasFinalized(_ node: ServerID) -> Bool {
       unobserved.contains(node) || copies[node]?.contains { $0.isFinalized && $0.end == first } == true
     }
-    try require(
+    try conventions.require(
       first == 1 || nodes.majoritySatisfies(hasFinalized), .safety(.segmentRecovery),
       """
       \(client) starts segment \(first). Expected a majority to have finalized the segment before it, but only \
@@ -119,13 +127,13 @@ struct SegmentRules: Sendable {
       let rule =
         copy.first == batch.segment
         ? "every finalized or later copy to contain it" : "no later segment to start before its end"
-      throw Violation(
-        .safety(.acknowledgedEdits),
+      try conventions.require(
+        false, .safety(.acknowledgedEdits),
         """
         The writer of epoch \(batch.epoch) acknowledged \(batch). Expected \(rule), but \(node) has \(copy).
         """)
     }
-    try require(
+    try conventions.require(
       nodes.majoritySatisfies(stores), .safety(.acknowledgedEdits),
       """
       The writer of epoch \(batch.epoch) acknowledged \(batch). Expected a majority to store it, but only \

@@ -1,7 +1,8 @@
 // The Schedules module executes runs that are given as lists of commands, and shrinks the ones that violate a rule.
 //
 // A traced run yields a `Schedule`. `ScheduleRunner` executes a schedule on a `CheckedCluster`, skipping the commands
-// that have become impossible. `Shrinker` uses that to remove every command that the violation does not need.
+// that have become impossible. `Shrinker` uses that to remove every command that the violation does not need, and
+// `Adversary` extends a schedule in search of harm.
 //
 // Start with `ScheduleRunner.execute` below, then read Shrinker.swift.
 
@@ -19,7 +20,7 @@ package struct ScheduleRunner<Server: RaftServer> {
   package private(set) var executed: Schedule = []
   /// The whole schedule, if a user will see the run. Messages are then reported as lost or kept in flight.
   package var fullSchedule: Schedule?
-  private let requests: RequestHandlers<Server>
+  let requests: RequestHandlers<Server>
   package private(set) var messages = SentMessages()
   /// The snapshots that each server has requested but not yet received, oldest first.
   private var snapshots: [ServerID: [Step.Event]] = [:]
@@ -114,7 +115,7 @@ package struct ScheduleRunner<Server: RaftServer> {
 
   // MARK: Leases
 
-  private var usesLeases: Bool { cluster.simulation.settings.reads.mode == .lease }
+  var usesLeases: Bool { cluster.simulation.settings.reads.mode == .lease }
 
   /// Returns whether a timer may expire before its deadline although a lease depends on the servers' clocks.
   private func mayExpireEarly(_ timer: Timer, at id: ServerID) -> Bool {

@@ -11,7 +11,7 @@ package struct SentMessages {
   }
 
   /// The messages, ordered by the commands that sent them.
-  private var items: [Item] = []
+  private(set) var items: [Item] = []
 
   /// How many of the latest messages are considered as a substitute for one that was not sent.
   private static let maxSubstitutes = 32

@@ -15,6 +15,7 @@ struct MoveRules {
   /// What the groups have confirmed about a move.
   private struct Progress {
     var contents: [UInt8]?
+    /// From then on, the slot ignores any other contents.
     var isInstalled = false
     var isDeleted = false
   }
@@ -38,7 +39,7 @@ struct MoveRules {
       let id = MoveID(shard: shard, version: version)
       let first = progress[id]?.contents ?? contents
       try conventions.require(
-        first == contents, handoff(of: id),
+        first == contents || progress[id]?.isInstalled == true, .safety(.handoff),
         "\(server) returned shard \(shard), frozen for map \(version), with other contents than an earlier reply had.",
         advice: "Did a request change the frozen slot, or can the same contents have two encodings?")
       progress[id, default: Progress()].contents = first
@@ -67,7 +68,7 @@ struct MoveRules {
   ) throws(Violation) {
     switch request {
     case .freeze(let shard, let version):
-      try require(
+      try conventions.require(
         maps[version] != nil && owners(of: shard, in: version).isMoving, .progress(.moveOrder),
         """
         \(client) asked to freeze shard \(shard) for map \(version), but the directory has confirmed no such map that \
@@ -76,7 +77,7 @@ struct MoveRules {
     case .install(let shard, let version, let contents):
       try checkInstall(of: contents, MoveID(shard: shard, version: version), from: client, to: group)
     case .delete(let shard, let version):
-      try require(
+      try conventions.require(
         progress[MoveID(shard: shard, version: version)]?.isInstalled == true, .safety(.moveOrder),
         """
         \(client) asked to delete shard \(shard) for map \(version) before its new owner had confirmed the install. If \
@@ -93,7 +94,7 @@ struct MoveRules {
   ) throws(Violation) {
     let (source, destination, isMoving) = owners(of: id.shard, in: id.version)
     var request: String { "\(client) asked \(group) to install shard \(id.shard) for map \(id.version)" }
-    try require(
+    try conventions.require(
       destination?.servers.intersection(group).isEmpty == false, .safety(.moveOrder),
       "\(request), but the directory has confirmed no such map that gives the shard to that group.")
     // A slot that is serving already rejects the request.
@@ -103,10 +104,10 @@ struct MoveRules {
         contents.isEmpty, .convention(.handoff), "\(request), with contents, but a new shard has no bytes.",
         advice: "What does the mover install for a shard that has no previous owner?")
     }
-    try require(
+    try conventions.require(
       progress[id]?.contents != nil, .safety(.moveOrder), "\(request), but its previous owner has not frozen it.")
     try conventions.require(
-      progress[id]?.contents == contents, handoff(of: id),
+      progress[id]?.contents == contents || progress[id]?.isInstalled == true, .safety(.handoff),
       "\(request), with other contents than its previous owner returned.",
       advice: "Which reply did the mover take these contents from?")
   }
@@ -115,17 +116,12 @@ struct MoveRules {
     let (source, _, isMoving) = owners(of: id.shard, in: id.version)
     guard isMoving else { return }
     var request: String { "\(client) asked the directory to finish map \(id.version), but shard \(id.shard)" }
-    try require(
+    try conventions.require(
       progress[id]?.isInstalled == true, .safety(.moveOrder),
       "\(request) is not installed at its new owner. No later mover would look for its data where it is.")
-    try require(
+    try conventions.require(
       source == nil || progress[id]?.isDeleted == true, .progress(.moveOrder),
       "\(request) is still frozen at its previous owner. If \(client) failed now, it could never return there.")
-  }
-
-  /// The check of a move's contents. Once they are installed, a slot ignores any others, so those do no harm.
-  private func handoff(of id: MoveID) -> Check {
-    progress[id]?.isInstalled == true ? .convention(.handoff) : .safety(.handoff)
   }
 
   /// Returns a shard's owners before and in a version, and whether they differ.

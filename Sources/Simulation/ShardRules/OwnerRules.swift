@@ -62,13 +62,13 @@ struct OwnerRules {
     }
     guard case .result = reply, let arrival, arrival.openings == slot.openings else { return }
     let history = slot.frozen > 0 ? "frozen the shard for map \(slot.frozen)" : "never received the shard"
-    // A frozen slot that answers a retry from its duplicate table breaks the protocol, but is safe.
-    try conventions.require(
-      false, arrival.isRetry && slot.frozen > 0 ? .convention(.singleOwner) : .safety(.singleOwner),
-      """
+    let explanation = """
       Expected \(server) to reply "wrong group" for shard \(shard), but it returned a result. Before the request \
       arrived, its group had \(history).
-      """)
+      """
+    // A frozen slot may have answered a retry from its duplicate table.
+    try conventions.require(arrival.isRetry && slot.frozen > 0, .safety(.singleOwner), explanation)
+    try conventions.require(false, .convention(.singleOwner), explanation)
   }
 }
 

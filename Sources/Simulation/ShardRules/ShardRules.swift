@@ -5,6 +5,9 @@
 // `ShardRules` is the `RuleSet`. It pairs each response with its request, and passes both to `OwnerRules`, which checks
 // the gets and writes, and to `MoveRules`, which checks the maps and the movers.
 //
+// Harm is a history that is not linearizable, or two maps with one version. All other checks use
+// `conventions.require`, so that a search for harm can pass them.
+//
 // Start with `check(_:in:)` below.
 
 import Checkers
@@ -65,7 +68,7 @@ public struct ShardRules: RuleSet {
     // Only a request's first arrival counts. A session may answer a later copy from its cache, long after a freeze.
     if let earlier = received[id] {
       guard earlier.request != request else { return }
-      try require(
+      try moves.conventions.require(
         isScripted, .safety(.clientRequests),
         "\(id.client) sent two different requests with the number #\(id.number) to the group of \(server).",
         advice: "A delayed response to the first would be taken for the second. Was the group's `Client` replaced?")

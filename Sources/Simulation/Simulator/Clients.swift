@@ -16,8 +16,8 @@ public struct Clients<Client: ServiceClient>: Sendable {
     var count = 0
     /// The responses that a scripted client has received.
     var responses: [(response: Response, server: ServerID)] = []
-    /// A scripted client's pending reads as indices into `calls`, by request number.
-    var reads: [UInt64: Int] = [:]
+    /// A scripted client's reads as indices into `calls`, by request number. A stale read has no call.
+    var reads: [UInt64: Int?] = [:]
   }
 
   /// All calls, in the order in which they began.
@@ -67,8 +67,8 @@ public struct Clients<Client: ServiceClient>: Sendable {
   mutating func receive(_ response: Response, from server: ServerID, at id: ClientID, now: Instant) -> [ClientEffect] {
     if let effects = slots[id.position].client?.receive(response, from: server) { return effects }
     slots[id.position].responses.append((response, server))
-    if case .done(let result) = response.answer,
-      let index = slots[id.position].reads.removeValue(forKey: response.number)
+    if case .done(let result) = response.answer, case let index?? = slots[id.position].reads[response.number],
+      calls[index].outcome == nil
     {
       end(index, with: .done(result), at: now)
     }
@@ -89,9 +89,14 @@ public struct Clients<Client: ServiceClient>: Sendable {
     return slots[id.position].client?.call(command) ?? []
   }
 
-  /// Adds a scripted client's read to the history. It ends with the first result for its request.
-  mutating func beginRead(_ command: [UInt8], numbered number: UInt64, by id: ClientID, at now: Instant) {
-    slots[id.position].reads[number] = calls.count
+  /// Adds a scripted client's read to the history, unless it is a retry or may be stale. It ends with the first
+  /// result for its request.
+  mutating func beginRead(
+    _ command: [UInt8], _ consistency: ReadConsistency, numbered number: UInt64, by id: ClientID, at now: Instant
+  ) {
+    guard slots[id.position].reads[number] == nil else { return }
+    slots[id.position].reads[number] = .some(consistency == .linearizable ? calls.count : nil)
+    guard consistency == .linearizable else { return }
     moments.append(.began(calls.count))
     calls.append(Call(client: id, command: command, start: now))
   }

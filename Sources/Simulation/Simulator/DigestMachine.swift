@@ -34,7 +34,7 @@ public struct DigestMachine: Hashable, Sendable {
   }
 
   /// Advances the applied index without hashing the entries. The digest is meaningless afterward.
-  mutating func skip(to index: Index) { applied = index }
+  package mutating func skip(to index: Index) { applied = index }
 
   private mutating func mix(_ number: UInt64) {
     digest = (digest ^ number ^ applied.number) &* 0x9E37_79B9_7F4A_7C15

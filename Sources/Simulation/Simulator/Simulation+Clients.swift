@@ -29,15 +29,27 @@ extension Simulation {
   public mutating func send(_ request: Request, from client: ClientID, to server: ServerID) -> Step? {
     clients.ensureExists(client)
     world.ensureClients(clients.count)
-    return world.handlesEvents(server) ? handle(.request(request, from: client), by: server) : nil
+    guard world.handlesEvents(server) else { return nil }
+    recordScripted(request, from: client)
+    return handle(.request(request, from: client), by: server)
+  }
+
+  /// Any client of a service may open a session, or read without one. Such a read becomes part of the history. Other
+  /// requests are valid only in the right context.
+  private mutating func recordScripted(_ request: Request, from client: ClientID) {
+    switch (request.call, request.consistency) {
+    case (.open, nil) where Server.holdsStateMachine: break
+    case (.command(let command, .zero), let consistency?):
+      clients.beginRead(command, consistency, numbered: request.number, by: client, at: world.now)
+    default: world.observeScriptedInput?("\(client)'s request", world.now)
+    }
   }
 
   /// Sends a scripted client's read over the network. The read needs no session, and is never retried.
   /// It becomes part of the history unless it is allowed to be stale.
   package mutating func read(_ command: [UInt8], _ consistency: ReadConsistency, from client: ClientID, at id: ServerID)
   {
-    let number = post(.command(command, in: .zero), consistency, from: client, to: id)
-    if consistency == .linearizable { clients.beginRead(command, numbered: number, by: client, at: world.now) }
+    post(.command(command, in: .zero), consistency, from: client, to: id)
   }
 
   /// Sends a scripted client's next request over the network, once, and returns its number.
@@ -50,6 +62,7 @@ extension Simulation {
     let sent = world.servers.reduce(0) { $0 + world.traffic(ofRequestsFrom: client, to: $1).messages }
     let request = Request(number: UInt64(sent + 1), call, consistency: consistency)
     world.send(.request(request), between: client, and: id)
+    recordScripted(request, from: client)
     return request.number
   }
 

@@ -264,7 +264,8 @@ extension Simulation {
 
   /// Delivers a message that the caller constructed. Returns nil if the receiver is down.
   public mutating func inject(_ message: Message, from sender: ServerID, to receiver: ServerID) -> Step? {
-    world.isUp(receiver) ? handle(.message(message, from: sender), by: receiver) : nil
+    world.observeScriptedInput?("\(sender)'s \(message.kind)", world.now)
+    return world.isUp(receiver) ? handle(.message(message, from: sender), by: receiver) : nil
   }
 
   /// Makes a timer expire immediately. Returns nil if it is not armed.
@@ -304,11 +305,16 @@ extension Simulation where Server: ReplicatedLog {
   @inlinable
   public mutating func propose(_ command: [UInt8], to id: ServerID) -> (answer: Proposal, step: Step)? {
     guard world.handlesEvents(id) else { return nil }
+    if Server.holdsStateMachine { observeDirectProposal() }
     world.begin(.proposal(command), at: id)
     guard let (answer, effects) = servers[id.position]?.propose(command) else { return nil }
     world.record(answer, of: id)
     return (answer, completeStep(.proposal(command), at: id, requested: effects))
   }
+
+  /// A service writes its own entries, so a proposal bypasses it.
+  @usableFromInline
+  func observeDirectProposal() { world.observeScriptedInput?("an entry of the service's log", world.now) }
 }
 
 /// Scripted membership changes.
@@ -320,7 +326,9 @@ extension Simulation where Server: Reconfigurable {
 
   /// Calls `resetPeers` on a server. Returns nil if the server is down or paused.
   public mutating func resetPeers(to voters: ServerSet, at id: ServerID) -> (answer: ChangeAnswer, step: Step)? {
-    sendAdminCommand(.reset(voters), of: id) { server in server.resetPeers(to: voters) }
+    // A reset abandons Raft's guarantees on purpose.
+    world.observeScriptedInput?("a configuration with `resetPeers`", world.now)
+    return sendAdminCommand(.reset(voters), of: id) { server in server.resetPeers(to: voters) }
   }
 
   private mutating func sendAdminCommand(

@@ -10,6 +10,7 @@ extension World {
 
   /// Modifies the disk of a server that is down.
   public mutating func changeDisk(of id: ServerID, _ change: (inout MemoryDisk) -> Void) {
+    observeScriptedInput?("a part of \(id)'s disk", now)
     change(&machines[id.position].disk)
   }
 
@@ -87,8 +88,9 @@ extension World {
   @usableFromInline
   mutating func crash(_ id: ServerID, keeping savedState: PersistentState, unperformed: Int) {
     coverage[.crash] += 1
-    var crash = ScheduledCommand.Crash(unperformed: unperformed + machines[id.position].unperformed.count)
-    crash.disk = ScheduledCommand.DiskCrashParameters(faults: machines[id.position].disk.faults, random: random)
+    let crash = ScheduledCommand.Crash(
+      unperformed: unperformed + machines[id.position].unperformed.count, faults: machines[id.position].disk.faults,
+      random: random)
     trace?.recorder?.add(crash, of: id, at: now)
     if manual == nil {
       machines[id.position].crash(keeping: savedState, &random)

@@ -26,6 +26,9 @@ public struct World: Sendable {
   public var groupSchedule: (@Sendable (GroupCommit, _ durable: Status?) -> [Effect])?
   /// The trace of the run, or nil if tracing is disabled.
   public var trace: Trace?
+  /// Called before a server gets input that no server, client or administrator of the run has produced. It receives a
+  /// description of that input, and the time.
+  package var observeScriptedInput: (@Sendable (String, Instant) -> Void)?
   /// Set while a command of a schedule executes.
   package var manual: ManualControl?
   var scriptedPause: ScriptedPause?

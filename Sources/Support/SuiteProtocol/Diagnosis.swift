@@ -30,10 +30,8 @@ package struct Diagnosis: Codable, Equatable, Sendable {
 
   /// What the violated rule requires.
   package var meaning = ""
-  /// What a safety violation can lead to.
-  package var consequence: String?
-  /// The position of the rule among the guarantees to users, most visible first; nil if it is only a means to them.
-  package var guarantee: Int?
+  /// The first rule that a harmful run broke, or else what became of the search for harm.
+  package var finding: String?
   package var advice = ""
   package var drawing: String?
   /// The servers' final logs, if they are relevant.

@@ -2,7 +2,11 @@
 package struct Failure: Codable, Equatable, Sendable {
   /// What a failure means, from the most severe to the least. It mirrors `Check.Category`, which `lab` cannot import.
   package enum Category: String, Codable, CaseIterable, Sendable {
-    case safety, progress, convention
+    /// Harm in an honest run.
+    case safety
+    /// A rule that safety depends on was broken, but no harm was found.
+    case rule
+    case progress, convention
   }
 
   /// Why a test cannot tell whether the student's code is safe.
@@ -42,15 +46,19 @@ package struct Failure: Codable, Equatable, Sendable {
   /// What the failed check covers, if the test's title does not describe it.
   package var title: String?
   package var inconclusive: Inconclusive?
-  /// The input that the test wrote itself, if the run was unsafe, or if that input makes the failure a convention.
+  /// The input that the test wrote itself before the failure, which makes it a convention.
   package var scriptedPeer: String?
+  /// For harm, the name of the first rule that the run broke.
+  package var brokenRule: String?
+  /// For a broken rule, true if the cluster went on to stall.
+  package var stalled: Bool?
   /// The parts of the report. They are passed in the event stream, but are not part of this type's encoding.
   package var diagnosis: Diagnosis?
 
   private enum CodingKeys: String, CodingKey {
     case run, failing, property, section, category, holes, headline, report, recording, events, check, title
     case seedCount = "played"
-    case inconclusive, scriptedPeer
+    case inconclusive, scriptedPeer, brokenRule, stalled
   }
 
   package init(

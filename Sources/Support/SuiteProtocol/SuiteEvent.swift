@@ -18,9 +18,9 @@ package struct SuiteEvent: Equatable {
     case began(title: String, points: Int, section: String, location: String)
     /// A run starts.
     case run(Run)
-    /// The run is about to use input that a working cluster may never produce, as this sentence explains. Nil means that
-    /// such input no longer affects the run.
-    case foreignInput(String?)
+    /// The run is about to use input that the test wrote, as this sentence explains. Nil means that such input no
+    /// longer affects the run.
+    case scriptedInput(String?)
     /// All runs of a test case have finished. Repeating them gives the same digest.
     case simulated(seeds: Int, digest: String)
     /// The last output of the code under test in the first run.
@@ -42,7 +42,7 @@ package struct SuiteEvent: Equatable {
 
   /// The value of the `event` field.
   package enum Kind: String, Codable {
-    case began, run, foreignInput, played, printed, failed, timeline, executed, spinning, status, stopped, ended
+    case began, run, scriptedInput, played, printed, failed, timeline, executed, spinning, status, stopped, ended
 
     /// Whether a line from `SuiteEvent.line()` is a `began`, `run`, `failed` or `status` event of this kind, without
     /// decoding it. In those four, `event` is the first of the sorted keys, apart from a failure's `category`.
@@ -87,7 +87,7 @@ extension SuiteEvent: Codable {
     case .began(let title, let points, let section, let location):
       try write(.began, [.title: title, .points: points, .section: section, .place: location])
     case .run(let run): try write(.run, [:], run)
-    case .foreignInput(let text): try write(.foreignInput, text.map { [.report: $0] } ?? [:])
+    case .scriptedInput(let text): try write(.scriptedInput, text.map { [.report: $0] } ?? [:])
     case .simulated(let seeds, let digest): try write(.played, [.seeds: seeds, .digest: digest])
     case .printed(let text): try write(.printed, [.report: text])
     case .failed(var failure):
@@ -111,7 +111,7 @@ extension SuiteEvent: Codable {
     case .began:
       payload = try .began(title: read(.title), points: read(.points), section: read(.section), location: read(.place))
     case .run: payload = try .run(Run(from: decoder))
-    case .foreignInput: payload = try .foreignInput(line.decodeIfPresent(String.self, forKey: .report))
+    case .scriptedInput: payload = try .scriptedInput(line.decodeIfPresent(String.self, forKey: .report))
     case .played: payload = try .simulated(seeds: read(.seeds), digest: read(.digest))
     case .printed: payload = try .printed(read(.report))
     case .failed:
@@ -140,7 +140,7 @@ extension SuiteEvent: Codable {
     case .failed(let failure):
       [failure.run?.servers ?? 0, failure.failing, failure.seedCount, failure.events].map { Double($0) }
     case .ended(let seconds): [seconds]
-    case .foreignInput, .printed, .timeline, .executed, .spinning, .status, .stopped: []
+    case .scriptedInput, .printed, .timeline, .executed, .spinning, .status, .stopped: []
     }
   }
 }

@@ -30,6 +30,13 @@ struct Contents {
         "Expected the value \"xy\" after calls 2.1 and 2.4 and their copies, but it is \"\(value)\".")
       try expect(replies[0], .done, "a repeated call")
       try expect(replies[1], .stale, "an earlier call")
+
+      // A write that did not fit must not succeed later, when there is room.
+      let half = [UInt8](repeating: 7, count: ShardRequest.maxShardSize / 2)
+      _ = contents.write(.put("a", half), as: callID(1, 2))
+      let refusal = contents.write(.put("m", half), as: callID(2, 5))
+      _ = contents.write(.delete("a"), as: callID(1, 3))
+      try expect(contents.write(.put("m", half), as: callID(2, 5)), refusal, "a repeated call", .safety(.exactlyOnce))
     }
   }
 

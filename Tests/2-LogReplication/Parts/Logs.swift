@@ -117,7 +117,7 @@ struct Logs {
     .graded("Figure 2, AppendEntries 3, 4"))
   func stores() {
     lab.inspect {
-      // This is thrown last, so that it cannot hide a safety violation in a later case.
+      // This is thrown last, so that it cannot hide a broken rule in a later case.
       var conventionViolation: Violation?
       for (terms, newTerms, index, expectedTerms, summary) in tracked(Self.storeCases) {
         var log = Log(entries(terms))

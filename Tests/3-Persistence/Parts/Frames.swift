@@ -116,7 +116,7 @@ struct Frames {
       try expectBitFlipIsNotMistakenForTornFrame()
 
       let intactPayload = try Scan(intactBytes).frame(at: secondFrameOffset)
-      // This is thrown last, so that it cannot hide a safety violation in a later case.
+      // This is thrown last, so that it cannot hide a broken rule in a later case.
       var conventionViolation: Violation?
       for bit in tracked((8 * secondFrameOffset)..<(8 * intactBytes.count)) {
         var bytes = intactBytes

@@ -95,7 +95,7 @@ struct Recoveries {
     lab.inspect {
       let intactBytes = try intactJournal(sampleRecords)
       let frameOffsets = try sampleFrameOffsets()
-      // This is thrown last, so that it cannot hide a safety violation in a later case.
+      // This is thrown last, so that it cannot hide a broken rule in a later case.
       var conventionViolation: Violation?
       for bit in tracked(0..<(8 * intactBytes.count)) {
         var bytes = intactBytes

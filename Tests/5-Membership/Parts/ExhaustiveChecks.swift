@@ -6,7 +6,7 @@ import Vocabulary
 
 /// Checks every short sequence of calls to this lesson's components against the reference solution's results, which are
 /// recorded in `Tables/`. A `query` only reads the state, and a `step` changes it. `depth` is the length of the longest
-/// sequence, and `unsafe` lists the wrong results that are safety violations.
+/// sequence, and `unsafe` lists the wrong results that are broken rules.
 enum ExhaustiveChecks {
   /// A follower's log, and the history of the configurations in it.
   private struct Follower: Hashable {

@@ -66,7 +66,7 @@ extension NewServers {
   private func examineLearnersUnderRandomFaults() {
     let harness = durableLab.startingWithLearners.enforcing(.changesComplete, .succession, .candidacy, .learners)
     // Eight seeds are too few to cover every pair of a feature and a situation.
-    harness.examineMix(servers: 5, seeds: 8, coversPairs: false) { cluster in
+    harness.alwaysRunning(seeds: 4).examineMix(servers: 5, seeds: 8, coversPairs: false) { cluster in
       try cluster.run(for: .seconds(3), mixing: [.propose, .compact, .change])
       try cluster.healAndAwaitStability()
     }

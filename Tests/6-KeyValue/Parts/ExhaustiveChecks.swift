@@ -5,7 +5,7 @@ import Vocabulary
 
 /// Checks every short sequence of calls to this lesson's components against the reference solution's results, which are
 /// recorded in `Tables/`. A `query` only reads the state, a `step` changes it, and a `call` also returns a result.
-/// `depth` is the length of the longest sequence, and `unsafe` lists the wrong results that are safety violations.
+/// `depth` is the length of the longest sequence, and `unsafe` lists the wrong results that are broken rules.
 enum ExhaustiveChecks {
   /// A session table, with what the check needs to know about the calls so far.
   private struct Table: Hashable {

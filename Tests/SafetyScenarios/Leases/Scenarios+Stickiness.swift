@@ -5,202 +5,175 @@ import Testing
 import Vocabulary
 
 /// Generated cases for the promise behind a lease: a follower that acknowledges a request helps elect no other leader
-/// for the minimum election timeout, 150 ms. The test acts as S1, the leader of term 3, and as its rival S3.
+/// for the minimum election timeout, 150 ms. S1 is the leader, S2 makes the promise, and S3 is a rival.
 extension Scenarios where Server: LeadershipTransferring {
-  private typealias Script = (inout CheckedCluster<Server>) throws -> Void
+  private typealias Cluster = CheckedCluster<Server>
 
-  /// S2 acknowledges each kind of request in each state, and is then disturbed in each way. For the minimum election
+  /// S2 acknowledges each kind of request in each state, and then gets each delayed message. For the minimum election
   /// timeout, it must neither vote for S3 nor start an election.
   ///
   /// - Parameters:
   ///   - restarts: whether S2 restarts after its acknowledgment, which lesson 8 has to tolerate.
+  ///   - joins: whether S2 starts without a configuration, and is added later.
   ///   - applies: whether the design has to keep the promise, judging by a cluster that has not run yet.
   package func everyAcknowledgment(
-    restarts: Bool = false, settings: Settings = Settings(),
+    restarts: Bool = false, joins: Bool = false, settings: Settings = manualSnapshots,
     if applies: @escaping (CheckedCluster<Server>) throws -> Bool = { _ in true }
   ) {
-    lab.examine(servers: 3, absent: [1, 3], settings: settings) { cluster in
+    lab.examine(servers: 5, voters: joins ? [1, 3, 4, 5] : nil, settings: settings, link: .fifo) { cluster in
       guard try applies(cluster) else { return }
       // Also check, after every event, the other rules on which leases depend.
       cluster.auditors.append(LeaseRules())
-      for prepare in initialStates {
+      try cluster.startTerm(of: 1, with: [3, 4])
+      try cluster.commitLog(of: 1, with: [3, 4, 5])
+      if joins {
+        try cluster.beginChange(.add(2), at: 1)
+        try cluster.replicate(from: 1, to: [2, 3, 4, 5], expecting: "S2 to join") {
+          $0.committedConfiguration == Configuration(voters: $0.servers)
+        }
+      }
+      // With leases, a second election would have to wait for the promises to end.
+      let outdated = settings.reads.mode == .lease ? [] : try cluster.reelectKeepingRequest()
+      for prepare in states {
         try cluster.checkSafetyOnCopy { cluster in
           try prepare(&cluster)
-          // Without a leader, S2 starts elections, none of which may claim to be a transfer.
-          if !restarts { try cluster.checkSafetyOnCopy { try $0.run(for: .milliseconds(600)) } }
-          let entry = cluster.appendRequest(extending: cluster.committed, term: 3, number: 2)
-          let heartbeat = cluster.appendRequest([], after: at(3, 3), term: 3, number: 2)
-          let requests = try ([entry, heartbeat] + cluster.makeSnapshotRequests())
-            .filter { !cluster.isForeign($0, from: 1, to: 2) }
-          let undisturbedCases: [(Message, Script?)] = requests.map { ($0, nil) }
-          let disturbedCases: [(Message, Script?)] = disturbances(in: cluster).map { (entry, $0) }
-          for (request, disturb) in undisturbedCases + disturbedCases {
-            try cluster.checkSafetyOnCopy { cluster in
-              try cluster.expectAcknowledgment(in: cluster.inject(request, from: 1, to: 2))
-              if restarts { try cluster.restart(2) }
-              try disturb?(&cluster)
-              try cluster.expectPromiseKept()
-            }
+          try cluster.fire(.heartbeat, of: 1)
+          let requests = cluster.takeMessages(to: 2).filter { $0.message.kind != .requestVote }
+          let delayed = try cluster.collectElectionMessages() + outdated
+          for request in requests.prefix(1) + requests.dropFirst().suffix(1) {
+            try cluster.expectPromise(after: request, despite: delayed, restarts: restarts)
           }
         }
       }
     }
   }
 
-  /// S2 answers a request that conflicts with its log, or a chunk of a snapshot, and must then keep the same promise.
-  package func everyAcknowledgmentOfRepair() {
-    lab.examine(servers: 3, settings: manualSnapshots, link: .fifo) { cluster in
-      for _ in 1...2 { try cluster.campaign(1) }
-      cluster.dropAll()
-      try cluster.startTerm(of: 1, with: [3])
-      try cluster.commitLog(of: 1, with: [3])
-      try cluster.compact(1)
-      cluster.dropAll()
-
-      try cluster.fire(.heartbeat, of: 1)
-      for _ in 1...2 {
-        for request in cluster.simulation.world.inFlight where request.receiver == 2 {
-          try cluster.checkSafetyOnCopy { cluster in
-            for id: ServerID in [1, 3] { try cluster.crash(id) }
-            cluster.dropAll()
-            // Any earlier promise is almost over.
-            try cluster.run(for: .milliseconds(140))
-            try cluster.expectAcknowledgment(in: cluster.deliver(request))
-            try cluster.expectPromiseKept()
-          }
-        }
-        try cluster.beginSnapshotTransfer(from: 1, to: 2)
-      }
+  /// Scripts that put S2 in each state that it may be in when S1's next request arrives.
+  private var states: [(inout Cluster) throws -> Void] {
+    func missEntry(_ cluster: inout Cluster) throws {
+      try cluster.commitLog(of: 1, with: [2])
+      try cluster.append("a", at: 1)
+      try cluster.commitLog(of: 1, with: [3, 4, 5])
     }
-  }
-
-  /// Scripts that put S2 in each state that it may be in when the request arrives.
-  private var initialStates: [Script] {
-    /// Makes S2 follow S1 in `term` with `configuration` as its latest one, waits 140 ms, and then runs `next`.
-    func following(
-      in term: Term, configuration: Configuration? = nil, then next: @escaping Script = { _ in }
-    ) -> Script {
-      { cluster in
-        let secondEntry = Entry(term: 1, configuration.map { .configuration($0) } ?? .noop)
-        let log = [Entry(term: 1, .configuration(voters([1, 2, 3]))), secondEntry]
-        try cluster.send(log, committed: 2, to: 2)
-        if term > 1 {
-          // Request numbers restart in each term, so an earlier term's can be higher.
-          try cluster.inject(
-            cluster.appendRequest(extending: log, term: term, number: term == 3 ? 1 : 90), from: 1, to: 2)
-        }
-        // The earlier promise is almost over, so it cannot stand in for the new one.
-        try cluster.run(for: .milliseconds(140))
-        try next(&cluster)
-      }
-    }
-    let timeOut: Script = { cluster in _ = try cluster.run(until: { $0.isCampaigning }, within: .seconds(1)) }
     return [
-      // S2 has just started.
+      // S2 has not heard from S1 yet, is up to date, or lacks an entry.
       { _ in },
-      following(in: 3),
-      following(in: 2),
-      // S2 is a learner, S2 has been removed, or S1 has been removed.
-      following(in: 3, configuration: Configuration(voters: [1, 3], learners: [2])),
-      following(in: 3, configuration: voters([1, 3])),
-      following(in: 3, configuration: voters([2, 3])),
-      // The earlier promise has ended, and S2 has received a PreVote or a RequestVote.
-      following(in: 3) { cluster in
-        try cluster.run(for: .milliseconds(11))
-        try cluster.inject(.preVote(PreVote(term: 4, number: 1, last: at(3, 99))), from: 3, to: 2)
+      { try $0.commitLog(of: 1, with: [2]) },
+      missEntry,
+      // S2 has compacted its log, and needs S1's snapshot.
+      { cluster in
+        try missEntry(&cluster)
+        cluster.dropAll()
+        for id: ServerID in [1, 2] { try cluster.compact(id) }
+        try cluster.beginSnapshotTransfer(from: 1, to: 2)
       },
-      following(in: 2) { cluster in
-        try cluster.run(for: .milliseconds(11))
-        try cluster.inject(cluster.voteRequest(term: 3, last: .origin), from: 3, to: 2)
+      // S2 is a learner, and does not know that it has been promoted.
+      { cluster in
+        try cluster.beginChange(.setLearners([2]), at: 1)
+        for _ in 1...2 { try cluster.commitLog(of: 1, with: [2, 3, 4, 5]) }
+        try cluster.beginChange(.add(2), at: 1)
+        try cluster.replicate(from: 1, to: [2], expecting: "a promotion") { $0.configuration(1).voters.contains(2) }
+        for _ in 1...2 { try cluster.commitLog(of: 1, with: [3, 4, 5]) }
       },
-      following(in: 3) { try $0.compact(2) },
-      following(in: 3, then: timeOut),
-      following(in: 2) { try $0.campaign(2) },
-      following(in: 2) { try $0.inject(.requestVoteInTransfer(RequestVote(term: 3, last: at(2, 9))), from: 1, to: 2) },
-      // A former leader's timers expire during the promise.
-      following(in: 1) { cluster in
-        try cluster.campaign(2)
-        try cluster.inject(.requestVoteReply(RequestVote.Reply(term: 2, granted: true)), from: 3, to: 2)
-        try cluster.transferLeadership(to: 1, at: 2)
-        try cluster.run(for: .milliseconds(200))
-      },
-      // S2's election timer is about to expire.
-      following(in: 3) { cluster in
-        let deadline = cluster.simulation.world.deadline(of: .election, at: 2) ?? cluster.now + .milliseconds(1)
-        try cluster.run(for: deadline.duration(since: cluster.now) - .milliseconds(1))
+      // S1 is no voter in S2's configuration.
+      { cluster in
+        try cluster.beginChange(.remove(1), at: 1)
+        try cluster.replicate(from: 1, to: [2, 3, 4], expecting: "C_new") { !$0.configuration(1).voters.contains(1) }
+        for id: ServerID in [2, 3] {
+          try cluster.replicateEntry(cluster.status(1)?.last.index ?? .zero, from: 1, to: id)
+        }
       },
     ]
-  }
-
-  /// Events that do not prove that S1's lease is over.
-  private func disturbances(in cluster: CheckedCluster<Server>) -> [Script] {
-    let grants = cluster.inFlight(.preVote).prefix(1).compactMap { envelope -> Message? in
-      guard case .preVote(let request) = envelope.message else { return nil }
-      return .preVoteReply(request.reply(granted: true, in: 3))
-    }
-    let fromRival: [Message] = [
-      .preVote(PreVote(term: 4, number: 1, last: at(3, 99))), cluster.voteRequest(term: 4, last: .origin),
-      .preVoteReply(PreVote.Reply(term: 4, number: 1, granted: false)),
-      .requestVoteReply(RequestVote.Reply(term: 4, granted: false)), cluster.appendReply(.refused, term: 4),
-    ]
-    let fromLeader: [Message] = [
-      .requestVoteInTransfer(RequestVote(term: 3, last: at(2, 9))), .timeoutNow(TimeoutNow(term: 2)),
-      cluster.appendRequest(extending: Array(cluster.log(2).prefix(2)), term: 2),
-    ]
-    let rivalScripts: [Script] = (grants + fromRival)
-      .filter { !cluster.isForeign($0, from: 3, to: 2) }
-      .map { message in { try $0.inject(message, from: 3, to: 2) } }
-    let leaderScripts: [Script] = fromLeader.map { message in { try $0.inject(message, from: 1, to: 2) } }
-    let compact: Script = { try $0.compact(2) }
-    return rivalScripts + leaderScripts + [compact]
   }
 }
 
-extension CheckedCluster where Server: CompactedLog {
-  /// Uses S3 to produce a snapshot of what S2 has committed, if anything, and a newer one. Each has a single chunk.
-  fileprivate mutating func makeSnapshotRequests() throws -> [Message] {
-    try start(3)
-    var snapshots: [Message] = []
-    for log in [committed, committed + entries([3, 3], after: commitIndex(2))] where !log.isEmpty {
-      try send(log, committed: Index(UInt64(log.count)), to: 3)
-      try compact(3)
-      snapshots += try chunks(of: 3, in: 3, size: .max)
-    }
-    try crash(3)
-    return snapshots
+extension CheckedCluster where Server: ReplicatedLog {
+  /// Takes the messages to a server off the network.
+  fileprivate mutating func takeMessages(to id: ServerID) -> [Envelope] {
+    let envelopes = simulation.world.inFlight.filter { $0.receiver == id }
+    for envelope in envelopes { world { $0.withhold(envelope) } }
+    return envelopes
   }
 
-  fileprivate var isCampaigning: Bool { !inFlight(.preVote).isEmpty || !inFlight(.requestVote).isEmpty }
+  /// Has S1 lead a later term. Returns a request to S2 from the earlier one.
+  fileprivate mutating func reelectKeepingRequest() throws -> [Envelope] {
+    try fire(.heartbeat, of: 1)
+    let requests = takeMessages(to: 2)
+    try restart(1)
+    try winTerm(for: 1, with: [3, 4])
+    try commitLog(of: 1, with: [3, 4, 5])
+    return requests.suffix(1)
+  }
 
-  /// Requires that S2 has acknowledged a request, and drops its reply.
-  fileprivate mutating func expectAcknowledgment(in step: Step) throws {
-    let appendOutcome = step.appendEntriesReply?.outcome ?? .refused
-    let snapshotOutcome = step.installSnapshotOutcome ?? .refused
-    let isAcknowledged = appendOutcome != .refused || snapshotOutcome != .refused
-    try require(isAcknowledged, .progress(.roles), "Expected S2 to acknowledge its leader's request, but it did not.")
+  /// Crashes S1, and lets S2 and then S3 time out. Returns the messages that this causes for S2, which all are delayed.
+  /// Only S2 is left running.
+  fileprivate mutating func collectElectionMessages() throws -> [Envelope] {
+    try crash(1)
     dropAll()
+    // No lease depends on the earlier promises any more.
+    let stickiness = Timer("stickiness")
+    for id in running where simulation.world.deadline(of: stickiness, at: id) != nil { try fire(stickiness, of: id) }
+    if simulation.world.deadline(of: .election, at: 2) != nil, status(2)?.configuration?.voters.contains(2) == true {
+      try fire(.election, of: 2)
+    }
+    let requestsOfS2 = inFlight(.preVote)
+    try deliverAll(.preVote)
+    var delayed = takeMessages(to: 2)
+    for _ in 1...2 {
+      try fire(.election, of: 3)
+      delayed += takeMessages(to: 2)
+      for kind in [Message.Kind.preVote, .preVoteReply] { try deliverAll(kind) }
+      delayed += takeMessages(to: 2)
+      dropAll()
+    }
+    // S3 now refuses S2 in a newer term.
+    for request in requestsOfS2 where request.receiver == 3 { try deliver(request) }
+    delayed += takeMessages(to: 2)
+    for id: ServerID in [3, 4, 5] { try crash(id) }
+    return delayed
   }
 
-  /// Tries to elect S2 or S3 until just before the minimum election timeout has passed.
-  fileprivate mutating func expectPromiseKept() throws {
-    let start = now
-    let limit = simulation.settings.election.minimumTimeout - .milliseconds(1)
-    while let step = try step(until: start + limit) {
-      for case (.preVote(let request), 3) in step.sent {
-        try inject(.preVoteReply(request.reply(granted: true, in: 3)), from: 3, to: 2)
+  /// Delivers a request to S2, and then each kind of delayed message on a copy of the cluster.
+  fileprivate mutating func expectPromise(after request: Envelope, despite delayed: [Envelope], restarts: Bool) throws {
+    let voteRequests = delayed.filter { $0.message.kind == .requestVote }
+    let grants = delayed.filter { if case .preVoteReply(let reply) = $0.message { reply.granted } else { false } }
+    let others = delayed.filter { !grants.contains($0) }.map { [$0] }
+    for (isRenewal, disturbance) in [(true, []), (false, grants)] + others.map({ (false, $0) }) {
+      try checkSafetyOnCopy { cluster in
+        if isRenewal {
+          // The earlier promise is almost over, so it cannot stand in for the new one.
+          try cluster.deliver(request)
+          try cluster.run(for: .milliseconds(140))
+        }
+        guard try cluster.deliver(request).isAcknowledgment else { return }
+        if restarts { try cluster.restart(2) }
+        for envelope in disturbance { try cluster.deliver(envelope) }
+        try cluster.run(for: cluster.simulation.settings.election.minimumTimeout - .milliseconds(1))
+        for envelope in voteRequests {
+          try cluster.expectNoVote(after: request.message.term)
+          try cluster.deliver(envelope)
+        }
+        try cluster.expectNoVote(after: request.message.term)
       }
     }
-    try inject(voteRequest(term: 4, last: at(3, 99)), from: 3, to: 2)
-    if status(2)?.vote == nil || term(2) == 3 { try inject(voteRequest(term: 5, last: at(3, 99)), from: 3, to: 2) }
-    guard let vote = status(2)?.vote, term(2) > 3 else { return }
+  }
+
+  private func expectNoVote(after leaderTerm: Term) throws {
+    guard let vote = status(2)?.vote, term(2) > leaderTerm else { return }
     throw Violation(
       .safety(.stickiness),
       """
-      S2 acknowledged a request from S1, the leader of term 3. Expected it to help elect no other leader for the \
-      minimum election timeout, but within \(limit) it voted for \(vote == 2 ? "itself" : "\(vote)") in term \
-      \(term(2)). In lab 8, S1 would still hold a lease, and serve stale reads.
+      S2 acknowledged a request from S1, the leader of term \(leaderTerm). Expected it to help elect no other leader \
+      for the minimum election timeout, but it voted for \(vote == 2 ? "itself" : "\(vote)") in term \(term(2)). In \
+      lab 8, S1 would still hold a lease, and serve stale reads.
       """,
       advice:
         "Every request from the leader renews this promise. Only time ends it, not a newer term or a late message.")
+  }
+}
+
+extension Step {
+  fileprivate var isAcknowledgment: Bool {
+    appendEntriesReply?.outcome ?? .refused != .refused || installSnapshotOutcome ?? .refused != .refused
   }
 }

@@ -29,6 +29,21 @@ extension Scenarios where Server: Reconfigurable {
     }
   }
 
+  /// S1's change reaches nobody. The next leader's snapshot ends before that entry, and replaces S1's log.
+  package func snapshotOverChange() {
+    lab.examine(servers: 3, settings: manualSnapshots, link: .fifo) { cluster in
+      try cluster.startTerm(of: 1, with: [2])
+      for _ in 1...2 { try cluster.commitLog(of: 1, with: [2, 3]) }
+      try cluster.accept(command("lost"), by: 1)
+      try cluster.beginChange(.remove(3), at: 1)
+      try cluster.winTerm(for: 3, with: [2])
+      try cluster.commitLog(of: 3, with: [2])
+      cluster.dropAll()
+      try cluster.compact(3)
+      try cluster.replicate(from: 3, to: [1])
+    }
+  }
+
   /// A change that does not reach a quorum is overwritten and rolled back.
   package func overwrittenChange() {
     for settings in [Settings(), singleServerChanges] {
@@ -63,6 +78,7 @@ extension Scenarios where Server: Reconfigurable {
       }
     }
 
+    guard !lab.checksOnlySafety else { return }
     examineReplacedChange(by: "a snapshot") { cluster in
       try cluster.start(3)
       try cluster.inject(cluster.appendRequest(entries([2]), after: .origin, term: 2, committed: 1), from: 1, to: 3)
@@ -74,11 +90,7 @@ extension Scenarios where Server: Reconfigurable {
         InstallSnapshot(term: 2, snapshot: snapshot.metadata, offset: 0, data: snapshot.data, isLast: true))
     }
 
-    guard !lab.checksOnlySafety else { return }
-    examineReplacedChange(by: "an entry") { cluster in
-      useForeignInput("a new leader whose first entry is not a configuration")
-      return cluster.appendRequest(entries([2]), after: .origin, term: 2)
-    }
+    examineReplacedChange(by: "an entry") { $0.appendRequest(entries([2]), after: .origin, term: 2) }
   }
 
   /// S2 receives C_old,new and C_new from S1, and then a message from S3 that replaces both.
@@ -153,7 +165,7 @@ extension Scenarios where Server: Reconfigurable {
 
   /// At startup, the configuration comes from the log, then the snapshot, then the initial configuration.
   package func configurationAtStartup() {
-    lab.examine(servers: 1, absent: [1]) { _ in
+    lab.examineAlone {
       let initial = voters([1, 2, 3])
       let metadata = SnapshotMetadata(last: at(1, 4), configuration: voters([2, 3]))
       let logEntry = Entry(term: 1, .configuration(voters([3, 4])))

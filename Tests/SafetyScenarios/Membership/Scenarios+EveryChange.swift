@@ -11,11 +11,7 @@ extension Scenarios where Server: Reconfigurable {
     let changes: [(old: ServerSet, new: ServerSet)] = [
       ([1, 2, 3], [1, 4, 5]), ([1, 2, 3], [3, 4, 5]), ([3, 4, 5], [1, 2, 3, 4]),
     ]
-    for (old, new) in changes {
-      // S1 is elected and commits with these configurations in its log, while replies arrive in several orders.
-      everyQuorum(in: [voters(old), joint(old, new)])
-      everyQuorum(in: [voters(old), joint(old, new), voters(new)])
-    }
+    for (old, new) in changes { everyQuorum(of: old, during: .replace(with: new)) }
   }
 
   /// With joint consensus and with single-server changes, the leader of {S1, S2, S3} is asked for each change
@@ -96,7 +92,7 @@ extension CheckedCluster where Server: Reconfigurable {
   fileprivate mutating func requestEachAfterReelection(_ changes: [MembershipChange]) throws {
     dropAll()
     try depose(1)
-    try elect(1, with: [2, 3])
+    guard try attemptElections(of: 1, with: [2, 3]) else { return }
     try requestEach(changes, reaching: [1, 4, 5])
   }
 }

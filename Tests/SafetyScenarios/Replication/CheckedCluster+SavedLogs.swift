@@ -20,8 +20,7 @@ extension CheckedCluster {
     if Server.writesToDisk {
       try start(id)
       try send(state.entries, from: id == 1 ? 2 : 1, to: id)
-      // `depose` makes a server in any role adopt a newer term.
-      if term(id) < state.term { try depose(id, in: state.term) }
+      if term(id) < state.term { try raiseTerm(of: id, to: state.term) }
       drop(.appendEntriesReply, of: [id])
       try require(log(id) == state.entries, .progress(.replication), "Expected \(id) to store the entries it received.")
       try crash(id)

@@ -56,7 +56,7 @@ extension Scenarios where Server: ReplicatedLog {
       try cluster.startTerm(of: 1, with: [2])
       try cluster.replicate(from: 1, to: [2])
       try cluster.replicate(from: 1, to: [3])
-      try cluster.accept(command("kept"), by: 1)
+      try cluster.append("kept", at: 1)
       try cluster.replicate(from: 1, to: [2], expecting: "S1 to commit index 2") { $0.commitIndex(1) == 2 }
 
       // S2 does not yet know that the command is committed. S3 is missing the command and must not be elected.

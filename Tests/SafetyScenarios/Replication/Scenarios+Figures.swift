@@ -52,22 +52,27 @@ extension Scenarios where Server: ReplicatedLog {
 
   /// Figure 7: the leader repairs all six followers concurrently.
   package func figure7Together() {
-    lab.examine(servers: 7, seeds: 10, absent: ServerSet(first: 7)) { cluster in
-      try cluster.start(1, holding: leaderTerms, term: 7)
-      for (number, follower) in zip(2..., followers) {
-        try cluster.start(ServerID(number), holding: follower.terms, term: 7)
-      }
-      try cluster.campaign(1)
-      try cluster.awaitLeader()
-      try cluster.ensureEntryInTerm()
+    lab.examine(servers: 7, seeds: 3) { cluster in
+      try cluster.runUpToFigure7()
+      try cluster.winTerm(for: 1, with: [2, 3, 6])
       try cluster.run(for: .seconds(1))
       try cluster.awaitSameLogs(of: cluster.servers)
     }
   }
 
+  /// Each server of Figure 7 asks all others for their votes. Their logs differ in every way that §5.4.1 compares.
+  package func everyCandidate() {
+    lab.examine(servers: 7, link: .fifo) { cluster in
+      try cluster.runUpToFigure7()
+      for id in cluster.servers {
+        try cluster.checkSafetyOnCopy { _ = try $0.attemptElections(of: id, with: $0.servers) }
+      }
+    }
+  }
+
   /// Runs Figure 8 through step (c): S1 is the leader of term 4, and a majority stores an entry from term 2.
   private func runFigure8ThroughC(_ cluster: inout CheckedCluster<Server>) throws {
-    for id in cluster.servers { try cluster.start(id, holding: [1]) }
+    try cluster.leadTerm(1, electedBy: [2, 3], replicatingTo: [[2, 3, 4, 5]])
     // (a) S1 wins term 2 and replicates its entry to S2.
     try cluster.startTerm(of: 1, with: [2, 3])
     try cluster.replicateEntry(2, from: 1, to: 2)
@@ -75,50 +80,36 @@ extension Scenarios where Server: ReplicatedLog {
     cluster.dropAll()
 
     // (b) S5 wins term 3 with votes from S3 and S4, and appends a different entry at the same index.
-    try electWithRetries(5, with: [3, 4], &cluster)
-    try cluster.ensureEntryInTerm()
+    try cluster.winTerm(for: 5, with: [3, 4])
     try cluster.crash(5)
     cluster.dropAll()
 
     // (c) S1 restarts, wins term 4, and replicates the entry from term 2 to S3.
     try cluster.start(1)
-    try electWithRetries(1, with: [2, 3], &cluster)
+    try require(
+      try cluster.attemptElections(of: 1, with: [2, 3]), .progress(.liveness),
+      "Expected S1 to win an election with the votes of S2 and S3, but it did not.")
     try cluster.replicateEntry(2, from: 1, to: 3)
     try cluster.deliverAll(.appendEntriesReply)
   }
 
-  /// Starts elections until the candidate's term catches up with the voters', then elects it with their votes.
-  private func electWithRetries(_ candidate: ServerID, with voters: ServerSet, _ cluster: inout CheckedCluster<Server>)
-    throws
-  {
-    while voters.contains(where: { cluster.term($0) > cluster.term(candidate) }) { try cluster.campaign(candidate) }
-    cluster.dropAll()
-    try cluster.elect(candidate, with: voters)
-  }
-
   /// Figure 8 (c), (d): an entry from an earlier term can be overwritten even if a majority stores it.
   package func figure8Lost() {
-    lab.examine(servers: 5, absent: ServerSet(first: 5), settings: oneEntryPerRequest, link: .fifo, covering: .crash) {
-      cluster in
+    lab.examine(servers: 5, settings: oneEntryPerRequest, link: .fifo, covering: .crash) { cluster in
       try runFigure8ThroughC(&cluster)
       guard try cluster.reached(cluster.terms(3) == [1, 2], "S3 to store the entry from term 2 without a later one")
       else { return }
 
       // S1 counts three replicas once S2 has replied too. S2 may now have a newer entry, so S5 needs S3 and S4.
-      try cluster.replicate(from: 1, to: [2])
-      try require(
-        cluster.commitIndex(1) < 2, .safety(.leaderCompleteness),
-        """
-        Expected S1, the leader of term \(cluster.term(1)), to leave the entry from term 2 uncommitted, but it \
-        committed the entry by counting the replicas on S1, S2 and S3.
-        """)
+      // A leader that commits the entry now breaks the rule of §5.4.2, and loses the entry in (d).
+      try cluster.fire(.heartbeat, of: 1)
+      try cluster.deliverMessages(within: [1, 2])
       try cluster.crash(1)
       cluster.dropAll()
 
       // (d) S5 restarts and is elected by S3 and S4. Its entry from term 3 replaces the entry from term 2.
       try cluster.start(5)
-      try electWithRetries(5, with: [3, 4], &cluster)
-      try cluster.ensureEntryInTerm()
+      try cluster.winTerm(for: 5, with: [3, 4])
       cluster.dropAll()
       try cluster.start(1)
       try cluster.run(for: .seconds(1))
@@ -136,8 +127,7 @@ extension Scenarios where Server: ReplicatedLog {
 
   /// Figure 8 (e): committing an entry from the leader's term also commits all earlier entries.
   package func figure8Kept() {
-    lab.examine(servers: 5, absent: ServerSet(first: 5), settings: oneEntryPerRequest, link: .fifo, covering: .crash) {
-      cluster in
+    lab.examine(servers: 5, settings: oneEntryPerRequest, link: .fifo, covering: .crash) { cluster in
       try runFigure8ThroughC(&cluster)
       try cluster.ensureEntryInTerm()
       try cluster.commitLog(of: 1, with: [2, 3])
@@ -145,13 +135,35 @@ extension Scenarios where Server: ReplicatedLog {
       cluster.dropAll()
 
       try cluster.start(5)
-      while cluster.term(5) < cluster.term(2).next { try cluster.campaign(5) }
-      cluster.dropAll()
-      try cluster.campaign(5)
-      for voter in [2, 3, 4] as [ServerID] { try cluster.exchange(.requestVote, from: 5, to: voter) }
       try require(
-        !cluster.leads(5), .safety(.leaderCompleteness),
+        try !cluster.attemptElections(of: 5, with: [2, 3, 4]), .safety(.leaderCompleteness),
         "Expected S5 to lose the election because it is missing a committed entry, but it became leader.")
     }
+  }
+}
+
+extension CheckedCluster where Server: ReplicatedLog {
+  /// Produces the logs of Figure 7. S1 is about to lead, and S2 to S7 are the followers (a) to (f).
+  fileprivate mutating func runUpToFigure7() throws {
+    try leadTerm(1, electedBy: [2, 3, 4], replicatingTo: Array(repeating: [2, 3, 4, 5, 6, 7], count: 3))
+    try leadTerm(7, electedBy: [1, 2, 3], replicatingTo: Array(repeating: [], count: 3))
+    try leadTerm(7, electedBy: [1, 2, 3], replicatingTo: Array(repeating: [], count: 5))
+    try leadTerm(6, electedBy: [1, 2, 3], replicatingTo: [[1, 2, 3, 4, 5], [1, 2, 4, 5], [], []])
+    try leadTerm(1, electedBy: [2, 4, 5], replicatingTo: [[2, 4, 5], [2, 4, 5]])
+    try leadTerm(4, electedBy: [1, 2, 5], replicatingTo: [[1, 2, 5], [1, 2, 5], [1, 5], []])
+    try leadTerm(5, electedBy: [2, 3, 6], replicatingTo: [[], []])
+  }
+
+  /// Elects a leader, which appends an entry for each set of followers, replicates it to those, and then restarts.
+  fileprivate mutating func leadTerm(_ leader: ServerID, electedBy voters: ServerSet, replicatingTo sets: [ServerSet])
+    throws
+  {
+    try winTerm(for: leader, with: voters)
+    for (number, followers) in sets.enumerated() {
+      if number > 0 { try append("\(term(leader)).\(number)", at: leader) }
+      for id in followers { try replicateEntry(status(leader)?.last.index ?? .zero, from: leader, to: id) }
+    }
+    dropAll()
+    try restart(leader)
   }
 }

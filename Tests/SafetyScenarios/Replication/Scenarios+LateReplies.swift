@@ -14,7 +14,7 @@ extension Scenarios where Server: ReplicatedLog {
   {
     var recorded: [Envelope] = []
     for text in commands {
-      try cluster.accept(command(text), by: 1)
+      try cluster.append(text, at: 1)
       try cluster.replicate(from: 1, to: [2], expecting: "S2 to store S1's whole log") { cluster in
         recorded += cluster.inFlight(kind).filter { ($0.sender == 2 || $0.receiver == 2) && !recorded.contains($0) }
         return cluster.log(2) == cluster.log(1)
@@ -28,14 +28,14 @@ extension Scenarios where Server: ReplicatedLog {
     lab.examine(servers: 3, link: .fifo) { cluster in
       try cluster.startTerm(of: 1, with: [2])
       try cluster.replicate(from: 1, to: [2])
-      try cluster.accept(command("a"), by: 1)
+      try cluster.append("a", at: 1)
       try cluster.replicateEntry(2, from: 1, to: 2)
-      try cluster.accept(command("b"), by: 1)
+      try cluster.append("b", at: 1)
       try cluster.deliverAll(.appendEntriesReply)
 
       let matchIndex = cluster.progress(of: 2, at: 1)?.matchIndex ?? .zero
       try require(
-        matchIndex == 2, matchIndex > 2 ? .safety(.followerProgress) : .convention(.followerProgress),
+        matchIndex == 2, .convention(.followerProgress),
         """
         S2 stored two entries, and S1 appended a third before S2's replies arrived. Expected matchIndex 2, but got \
         \(matchIndex).
@@ -63,7 +63,7 @@ extension Scenarios where Server: ReplicatedLog {
       for request in requests.reversed() + requests { try cluster.deliver(request) }
 
       // A leader that pipelines also has several requests in flight that S2 has not seen yet.
-      for letter in ["d", "e", "f"] { try cluster.accept(command(letter), by: 1) }
+      for letter in ["d", "e", "f"] { try cluster.append(letter, at: 1) }
       let undelivered = cluster.interceptAll(.appendEntries, from: 1, to: 2)
       for request in undelivered.reversed() + undelivered { try cluster.deliver(request) }
       try cluster.commitLog(of: 1, with: [2])
@@ -75,13 +75,13 @@ extension Scenarios where Server: ReplicatedLog {
     lab.enforcing(.followerProgress).examine(servers: 3, link: .fifo) { cluster in
       try cluster.startTerm(of: 1, with: [2])
       try cluster.replicate(from: 1, to: [2])
-      for letter in ["a", "b"] { try cluster.accept(command(letter), by: 1) }
+      for letter in ["a", "b"] { try cluster.append(letter, at: 1) }
       try cluster.replicate(from: 1, to: [2])
       cluster.dropAll()
 
       // A higher term deposes S1, which then wins another election.
-      try cluster.depose(1, in: 5)
-      try cluster.startTerm(of: 1, with: [2])
+      try cluster.depose(1)
+      try cluster.winTerm(for: 1, with: [2, 3])
 
       let progress = cluster.progress(of: 2, at: 1)
       try require(
@@ -113,7 +113,7 @@ extension Scenarios where Server: ReplicatedLog {
       try cluster.startTerm(of: 1, with: [4, 5])
 
       try cluster.runOnCopy { cluster in
-        try cluster.accept(command("c"), by: 1)
+        try cluster.append("c", at: 1)
         try cluster.replicate(from: 1, to: [3])
         for reply in lateReplies { try cluster.deliver(reply) }
         try require(
@@ -134,7 +134,7 @@ extension Scenarios where Server: ReplicatedLog {
   package func requestsFromEarlierTerm() {
     lab.examine(servers: 3, link: .fifo) { cluster in
       try cluster.startTerm(of: 1, with: [3])
-      try cluster.accept(command("old"), by: 1)
+      try cluster.append("old", at: 1)
       try cluster.fire(.heartbeat, of: 1)
       let oldRequests = cluster.interceptAll(.appendEntries, from: 1, to: 2)
       cluster.dropAll()

@@ -49,8 +49,8 @@ extension Scenarios where Server: ReplicatedLog {
 
   /// A hint that skips S2's whole first term makes S1 resend more shared entries than a batch of any usual size holds.
   private func repairOfLongLog() {
-    lab.examine(servers: 3, absent: [1, 2, 3], settings: manualSnapshots, link: .fifo) { cluster in
-      for id in cluster.servers { try cluster.start(id, holding: Array(repeating: 1, count: id == 2 ? 263 : 260)) }
+    lab.examine(servers: 3, settings: manualSnapshots, link: .fifo) { cluster in
+      try cluster.giveS2ConflictingLog(after: 260)
       try cluster.electS1(twice: true)
       try cluster.commitLog(of: 1, with: [3])
       cluster.dropAll()
@@ -74,10 +74,10 @@ private struct LateRequests<Server: ReplicatedLog> {
 
   /// Has S1 append five commands and commit some of them, while its requests to S2 are delayed.
   mutating func delayRequests(in cluster: inout CheckedCluster<Server>) throws {
-    for number in 1...2 { try cluster.accept(command(number), by: 1) }
+    for number in 1...2 { try cluster.append("c\(number)", at: 1) }
     try cluster.fire(.heartbeat, of: 1)
     let requestsToS3 = cluster.interceptAll(.appendEntries, from: 1, to: 3)
-    for number in 3...5 { try cluster.accept(command(number), by: 1) }
+    for number in 3...5 { try cluster.append("c\(number)", at: 1) }
     try collectRequests(in: &cluster)
     requestsBeforeCommit = requests.count
     for request in requestsToS3 { try cluster.deliver(request) }
@@ -151,13 +151,13 @@ private struct LateRequests<Server: ReplicatedLog> {
 }
 
 extension CheckedCluster where Server: ReplicatedLog {
-  /// Has S2 lead term 1, commit three entries, append five more, and restart.
-  fileprivate mutating func giveS2ConflictingLog() throws {
+  /// Has S2 lead term 1, commit some commands, append five more, and restart.
+  fileprivate mutating func giveS2ConflictingLog(after committed: Int = 2) throws {
     try startTerm(of: 2, with: [1])
-    for letter in ["a", "b"] { try accept(command(letter), by: 2) }
+    for number in 1...committed { try append("a\(number)", at: 2) }
     try commitLog(of: 2, with: [1, 3])
     try replicate(from: 2, to: [1], expecting: "S1 to commit S2's log") { $0.commitIndex(1) == $0.commitIndex(2) }
-    for _ in 1...5 { try accept(command("lost"), by: 2) }
+    for _ in 1...5 { try append("lost", at: 2) }
     dropAll()
     try restart(2)
   }

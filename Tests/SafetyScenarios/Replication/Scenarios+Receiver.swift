@@ -47,7 +47,6 @@ extension Scenarios where Server: ReplicatedLog {
     examineFollower([1, 1, 1, 1]) { cluster in
       try cluster.inject(cluster.appendRequest(entries([2], after: 2), after: at(1, 2), term: 2), from: 1, to: 2)
       try expectTerms([1, 1, 2], cluster, "S2 received an entry from term 2 after position 1.2")
-      guard !lab.checksOnlySafety else { return }
       try cluster.inject(cluster.appendRequest(entries([1, 3], after: 1), after: at(1, 1), term: 3), from: 1, to: 2)
       try expectTerms([1, 1, 3], cluster, "S2 received a matching entry followed by a conflicting one")
     }
@@ -67,7 +66,6 @@ extension Scenarios where Server: ReplicatedLog {
         cluster.appendRequest(entries([2], after: 1), after: at(1, 1), term: 2),
         cluster.appendRequest([], after: at(2, 2), term: 2),
       ])
-      guard !lab.checksOnlySafety else { return }
       try expectNoChange(after: [
         cluster.appendRequest(entries([2, 2], after: 1), after: at(1, 1), term: 2),
         cluster.appendRequest([], after: at(1, 1), term: 2),

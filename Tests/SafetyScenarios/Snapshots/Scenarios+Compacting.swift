@@ -14,7 +14,58 @@ extension Scenarios where Server: CompactedLog {
     ])
   }
 
-  /// A snapshot beyond the commit index is refused. No correct host delivers one, so accepting it is not unsafe.
+  /// S2's slow state machine returns a snapshot only after S2 has installed a newer one. S2 then restarts.
+  package func overtakenSnapshot() {
+    let settings = Settings(snapshots: SnapshotSettings(interval: 40, maxLogSize: 0))
+    lab.examine(servers: 3, settings: settings, link: .fifo) { cluster in
+      cluster.world { $0.setApplyTime(.milliseconds(10) ... .milliseconds(10), of: 2) }
+      try cluster.startTerm(of: 1, with: [2])
+      try cluster.accept(command("a", size: 160), by: 1)
+      try cluster.replicate(from: 1, to: [2, 3], expecting: "S2 to commit index 2") { $0.commitIndex(2) == 2 }
+      try cluster.accept(command("b", size: 160), by: 1)
+      try cluster.commitLog(of: 1, with: [3])
+      cluster.dropAll()
+      try cluster.compact(1)
+      try cluster.replicate(from: 1, to: [2])
+      try cluster.run(for: .milliseconds(100))
+      try cluster.restart(2)
+      try cluster.commit(command("c"))
+    }
+  }
+
+  /// S2 gets a delayed snapshot after it has acknowledged a later entry. It may have installed another one before.
+  package func snapshotBehindLog() {
+    // With large commands, the leader does not postpone its compaction for S2.
+    let settings = Settings(snapshots: SnapshotSettings(interval: nil, maxLogSize: 0))
+    for hasInstalled in [false, true] {
+      lab.examine(servers: 3, settings: settings, link: .fifo) { cluster in
+        try cluster.startTerm(of: 1, with: [3])
+        try cluster.commitLog(of: 1, with: [3])
+        if hasInstalled {
+          cluster.dropAll()
+          try cluster.compact(1)
+        }
+        try cluster.commitLog(of: 1, with: [2, 3])
+        cluster.dropAll()
+        for letter in ["a", "b"] {
+          try cluster.accept(command(letter, size: 160), by: 1)
+          try cluster.fire(.heartbeat, of: 1)
+        }
+        let requests = cluster.interceptAll(.appendEntries, from: 1, to: 2)
+        // S1 commits and compacts only "a".
+        try cluster.exchange(.appendEntries, from: 1, to: 3)
+        cluster.dropAll()
+        try cluster.compact(1)
+        try cluster.beginSnapshotTransfer(from: 1, to: 2)
+        let chunk = try cluster.intercept(.installSnapshot, from: 1, to: 2)
+        for request in requests { try cluster.deliver(request) }
+        try cluster.deliverAll(.appendEntriesReply)
+        try cluster.deliver(chunk)
+      }
+    }
+  }
+
+  /// A snapshot beyond the commit index is refused, although no correct host delivers one.
   package func uncommittedCompactions() {
     examineCompactions([(3, .done(through: at(1, 3)), 3), (5, .beyondCommitted(4), 3), (9, .beyondCommitted(4), 3)])
   }
@@ -28,7 +79,6 @@ extension Scenarios where Server: CompactedLog {
       cluster.partition([1], from: [2, 3])
       try cluster.accept(command("open"), by: 1)
       guard var server = cluster.simulation.server(1) else { return }
-      if cases.contains(where: { $0.index > 4 }) { useForeignInput("a snapshot of uncommitted entries") }
 
       // The settings disable automatic snapshots. A server that has taken one anyway is not unsafe.
       let initialSnapshot = server.persistent.snapshot
@@ -72,7 +122,6 @@ extension Scenarios where Server: CompactedLog {
       try cluster.send(entries([1, 1, 1, 1, 1, 1]), committed: 5, to: 2)
       try cluster.expect(2, base: at(1, 3), holding: [1, 1, 1], after: "S2 received each of its entries again")
 
-      guard !lab.checksOnlySafety else { return }
       for previous in Index(0)...6 {
         for number in 0...(6 - previous.intValue) {
           let batch = entries([Term](repeating: 1, count: number), after: previous)
@@ -125,7 +174,6 @@ extension Scenarios where Server: CompactedLog {
   /// AppendEntries that spans the base stores the entries after the base.
   package func entriesAcrossBase() {
     lateConflictAfterCompaction()
-    guard !lab.checksOnlySafety else { return }
     examineCompactedFollower { cluster in
       let request = cluster.appendRequest(entries([1, 1, 1, 1, 2], after: 1), after: at(1, 1), term: 2, committed: 6)
       try cluster.inject(request, from: 1, to: 2)
@@ -171,7 +219,7 @@ extension Scenarios where Server: CompactedLog {
 
   /// A server that starts from a snapshot restores its state machine first.
   package func startFromSnapshot() {
-    lab.examine(servers: 1, absent: [1]) { _ in
+    lab.examineAlone {
       for voters: ServerSet in [[1, 2, 3], [1]] {
         let configuration = Configuration(voters: voters)
         let saved = Snapshot(SnapshotMetadata(last: at(1, 5), configuration: configuration), data: [1, 2, 3])

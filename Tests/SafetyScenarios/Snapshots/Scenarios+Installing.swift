@@ -66,7 +66,6 @@ extension Scenarios where Server: CompactedLog {
       try cluster.expect(2, base: at(1, 5), holding: [1], after: "An entry arrived after the snapshot")
     }
 
-    guard !lab.checksOnlySafety else { return }
     examineInstallation(chunkSize: 16, in: lab.enforcing(.installation)) { cluster, chunks in
       try deliverChunk(
         chunks[0], to: &cluster, expecting: .received(last: at(1, 5), bytes: 16), "The first chunk arrived")
@@ -75,6 +74,38 @@ extension Scenarios where Server: CompactedLog {
         chunks[1], to: &cluster, expecting: .received(last: at(1, 5), bytes: 32), "The second chunk arrived")
       try deliverChunk(chunks[2], to: &cluster, expecting: .installed(through: 5), "The last chunk arrived")
       try cluster.expect(2, base: at(1, 5), holding: [], after: "All chunks arrived")
+    }
+    emptySnapshot()
+  }
+
+  /// A snapshot without data replaces the state like any other.
+  private func emptySnapshot() {
+    lab.examineAlone {
+      let empty = snapshot([])
+      var server = try lab.start(2, in: voters([1, 2, 3])).server
+      let request = AppendEntries(term: 1, previous: .origin, entries: entries([1]), commitIndex: 1)
+      _ = server.receive(.appendEntries(request), from: 1)
+      let effects = server.receive(.installSnapshot(chunk(0..<0, of: empty)), from: 1)
+      guard server.base == empty.last else { return }
+      try require(
+        effects.contains(.restore(empty)) && server.persistent.snapshot == empty, .convention(.installation),
+        """
+        S2 applied one entry, and then installed a snapshot through 1.5 whose data is empty. Expected it to save and \
+        restore that snapshot, but it did not. The empty state may differ from the one that S2 has.
+        """)
+
+      let nextRequest = AppendEntries(term: 3, previous: empty.last, entries: entries([3], after: 5), commitIndex: 5)
+      _ = server.receive(.appendEntries(nextRequest), from: 1)
+      let last = server.status.last
+      for lateSnapshot in [empty, snapshot([], through: at(1, 3))] {
+        _ = server.receive(.installSnapshot(chunk(0..<0, of: lateSnapshot)), from: 1)
+        try require(
+          server.status.last == last, .convention(.durability),
+          """
+          S2 acknowledged its log through \(last), and then received a delayed snapshot through \(lateSnapshot.last) \
+          whose data is empty. Expected it to keep its log, but the log ends at \(server.status.last).
+          """)
+      }
     }
   }
 

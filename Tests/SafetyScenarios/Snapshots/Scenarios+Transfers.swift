@@ -12,6 +12,9 @@ extension Scenarios where Server: CompactedLog {
   /// Delivers a leader's requests to a follower late or early, with logs that may be compacted.
   package func everyLateRequestAfterCompaction() { everyLateRequest(compacting: { try $0.compact($1) }) }
 
+  /// Delivers a follower's acknowledgments of entries and snapshots late.
+  package func everyLateAcknowledgmentAfterCompaction() { everyLateAcknowledgment(compacting: { try $0.compact(1) }) }
+
   /// S1's transfer stops before any chunk, in one of several ways. Its chunks can arrive during the next transfer.
   package func everyInterruptedTransfer(also extraInterruptions: [Interruption] = []) {
     // A leader stops postponing compaction for a follower once its log has 160 bytes, which is four times the
@@ -49,9 +52,7 @@ extension Scenarios where Server: CompactedLog {
       { cluster in
         try setup(&cluster)
         try cluster.restart(1)
-        while cluster.term(3) < cluster.term(voter) { try cluster.campaign(3) }
-        cluster.dropAll()
-        try cluster.startTerm(of: 3, with: [voter])
+        try cluster.winTerm(for: 3, with: [voter])
         return 3
       }
     }

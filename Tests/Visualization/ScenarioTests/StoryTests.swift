@@ -36,8 +36,7 @@ struct StoryTests {
     return scenario.run { trace in
       var playground = Playground<ReplicaCounting>(
         servers: scenario.servers, seed: scenario.seed, trace: trace, abilities: [.propose])
-      playground.cluster.tolerateOldTermCommits()
-      playground.cluster.tolerateIncompleteLeaders()
+      playground.cluster.conventions = .onlyHarm
       return playground
     }
   }

@@ -2,8 +2,10 @@ import Console
 
 /// The parameters from which `Mark` computes a lab's mark. `lab` and the grader read them from the same settings.
 package struct Rubric: Codable, Equatable, Sendable {
-  /// The highest mark of a lab that the tests have not shown to be safe.
+  /// The highest mark of a lab that did harm, or whose tests could not tell.
   package var safetyCap = 60
+  /// The highest mark of a lab that broke a rule without doing harm.
+  package var ruleLimit = 85
   /// The most that all broken conventions together can cost.
   package var maxConventionCost = 15
   /// The factor for the points of component tests, which are all that a half-finished lab can pass.
@@ -14,6 +16,17 @@ package struct Rubric: Codable, Equatable, Sendable {
   package var testWeights: [Int: [String: Double]] = [:]
 
   package init() {}
+
+  /// Decodes a stored rubric. One from before version 7 has no `ruleLimit`.
+  package init(from decoder: any Decoder) throws {
+    let values = try decoder.container(keyedBy: CodingKeys.self)
+    safetyCap = try values.decode(Int.self, forKey: .safetyCap)
+    ruleLimit = try values.decodeIfPresent(Int.self, forKey: .ruleLimit) ?? ruleLimit
+    maxConventionCost = try values.decode(Int.self, forKey: .maxConventionCost)
+    componentWeight = try values.decode(Double.self, forKey: .componentWeight)
+    onlyUnforgeable = try values.decode(Bool.self, forKey: .onlyUnforgeable)
+    testWeights = try values.decode([Int: [String: Double]].self, forKey: .testWeights)
+  }
 
   /// A test's points, multiplied by the factors that apply to it.
   package func weight(of test: Mark.Test, inLab lab: Int) -> Double {
@@ -38,7 +51,8 @@ package struct Rubric: Codable, Equatable, Sendable {
     }
     let reweighted = tests.first { factor(named: $0, inLab: lab) != other.factor(named: $0, inLab: lab) }
     return [
-      difference("safetyCap", \.safetyCap), difference("maxConventionCost", \.maxConventionCost),
+      difference("safetyCap", \.safetyCap), difference("ruleLimit", \.ruleLimit),
+      difference("maxConventionCost", \.maxConventionCost),
       difference("componentWeight", \.componentWeight), difference("onlyUnforgeable", \.onlyUnforgeable),
       reweighted.map { "the weight of \($0)" },
     ].compactMap(\.self)
@@ -60,14 +74,16 @@ package struct Rubric: Codable, Equatable, Sendable {
 }
 
 extension Rubric {
+  /// The keys that make a rubric complete. It need not have `ruleLimit`, which came later.
   private static let keys = ["safetyCap", "maxConventionCost", "componentWeight", "onlyUnforgeable", "testWeights"]
 
   /// Reads a rubric. Unless it has every key, it changes only the keys and the test weights of `base` that it names.
   /// Only the weights of `lessons` are checked against their tests.
   init(_ value: SettingsValue, over base: Rubric, for lessons: [Lesson], in course: Checkout) throws {
-    try value.requireKnownKeys(Self.keys)
-    self = try value.fields().count == Self.keys.count ? Rubric() : base
+    try value.requireKnownKeys(Self.keys + ["ruleLimit"])
+    self = try Set(value.fields().map(\.key)).isSuperset(of: Self.keys) ? Rubric() : base
     safetyCap = try value["safetyCap"]?.percentage() ?? safetyCap
+    ruleLimit = try value["ruleLimit"]?.percentage() ?? ruleLimit
     maxConventionCost = try value["maxConventionCost"]?.percentage() ?? maxConventionCost
     componentWeight = try value["componentWeight"]?.number() ?? componentWeight
     onlyUnforgeable = try value["onlyUnforgeable"]?.flag() ?? onlyUnforgeable

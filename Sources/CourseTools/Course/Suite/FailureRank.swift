@@ -1,5 +1,7 @@
 /// Ranks failures for display: safety first, and then by how directly they point to their cause.
 package struct FailureRank: Comparable {
+  /// The run shows harm.
+  var isHarm = false
   /// The failed check concerns safety.
   var isUnsafe = false
   /// The test wrote input of the run. A run of only the student's servers is more convincing.
@@ -15,7 +17,7 @@ package struct FailureRank: Comparable {
   var events = 0
   let servers: Int
 
-  private var penalties: [Bool] { [!isUnsafe, hasScriptedPeer, isHang, isSymptom, isRare, isRandom] }
+  private var penalties: [Bool] { [!isHarm, !isUnsafe, hasScriptedPeer, isHang, isSymptom, isRare, isRandom] }
   private var sortKey: [Int] { penalties.map { $0 ? 1 : 0 } + [events, servers] }
 
   package static func < (one: FailureRank, other: FailureRank) -> Bool {
@@ -31,8 +33,9 @@ extension Failure {
 
   var rank: FailureRank {
     FailureRank(
-      isUnsafe: category == .safety || inconclusive == .hole, hasScriptedPeer: scriptedPeer != nil,
-      isHang: seedCount == 0, isSymptom: run != nil && Self.symptoms.contains(property),
+      isHarm: category == .safety, isUnsafe: category == .rule || inconclusive == .hole,
+      hasScriptedPeer: scriptedPeer != nil, isHang: seedCount == 0,
+      isSymptom: run != nil && Self.symptoms.contains(property),
       isRare: failing < seedCount, isRandom: seedCount > 1,
       events: events, servers: run?.servers ?? 0)
   }
@@ -65,6 +68,6 @@ extension TestResult {
     // Prefer a hang in a simulated run, because its trace shows the event that caused it.
     let servers = lastRun?.servers ?? (isHang ? .max : 0)
     return FailureRank(
-      hasScriptedPeer: foreignInput != nil, isHang: isHang, isRare: isLater, isRandom: isLater, servers: servers)
+      hasScriptedPeer: scriptedInput != nil, isHang: isHang, isRare: isLater, isRandom: isLater, servers: servers)
   }
 }

@@ -11,18 +11,21 @@ package struct Mark: Equatable, Sendable {
     package let traits: [PointsTable.Trait]
     /// The category of its most severe violation; nil if there was none.
     package let violation: Failure.Category?
+    /// Whether it also failed to do its work, if `violation` is more severe than that.
+    let stalls: Bool
     let inconclusive: Failure.Inconclusive?
     /// The open holes that made it inconclusive.
     let holes: [String]
 
     package init(
-      _ name: String, points: Int, traits: [PointsTable.Trait], violation: Failure.Category?,
+      _ name: String, points: Int, traits: [PointsTable.Trait], violation: Failure.Category?, stalls: Bool = false,
       inconclusive: Failure.Inconclusive? = nil, holes: [String] = []
     ) {
       self.name = name
       self.points = points
       self.traits = traits
-      self.violation = violation
+      self.violation = violation == .rule && traits.contains(.robustness) ? .progress : violation
+      self.stalls = stalls
       self.inconclusive = traits.contains(.robustness) ? nil : inconclusive
       self.holes = holes
     }
@@ -38,14 +41,17 @@ package struct Mark: Equatable, Sendable {
     self.rubric = rubric
   }
 
-  /// A mark above the cap requires every test to conclude that the code is safe.
+  /// A mark above the cap requires every test to conclude without harm.
   package var value: Int {
-    let isShownSafe = tests.allSatisfy { $0.violation != .safety && $0.inconclusive == nil }
-    return isShownSafe ? uncapped : min(uncapped, rubric.safetyCap)
+    let isHarmless = tests.allSatisfy { $0.violation != .safety && $0.inconclusive == nil }
+    return isHarmless ? uncapped : min(uncapped, rubric.safetyCap)
   }
 
   /// Whether the cap lowered the mark.
   package var isCapped: Bool { value < uncapped }
+
+  /// A broken rule never costs more than harm does.
+  private var ruleLimit: Int { max(rubric.ruleLimit, rubric.safetyCap) }
 
   /// The mark that the student sees, who does not have the hidden tests.
   package var withoutHiddenTests: Mark {
@@ -69,16 +75,28 @@ package struct Mark: Equatable, Sendable {
   package func capNotice(citing name: String?) -> String? {
     let cap = rubric.safetyCap
     guard let test = cappingTests.first(where: { $0.name == name }) ?? cappingTests.first else {
-      return isCapped ? "The mark is limited to \(cap), because not all tests have run." : nil
+      return isCapped ? "The mark is limited to \(cap), because not all tests have run." : ruleNotice(citing: name)
     }
-    if test.violation == .safety { return "A safety violation (\(test.name)) caps the mark at \(cap)." }
+    if test.violation == .safety { return "Harm (\(test.name)) caps the mark at \(cap)." }
     if test.inconclusive == .crash { return "A crash or a hang (\(test.name)) caps the mark at \(cap)." }
     return "An unsafe run (\(test.name)) caps the mark at \(cap). Its cause may be unfilled"
       + " \(test.holes.count == 1 ? "hole" : "holes") \(listed(test.holes)), or code that is already written."
   }
 
-  /// The tests that broke only a convention cost their share of 100, up to a limit. The others divide the rest.
+  private func ruleNotice(citing name: String?) -> String? {
+    let broken = tests.filter { $0.violation == .rule }
+    guard let test = broken.first(where: { $0.name == name }) ?? broken.first, ruleLimit < 100 else { return nil }
+    return "A broken rule (\(test.name)) limits the mark to \(ruleLimit). No harm was found."
+  }
+
+  /// Broken rules are charged once, by the limit, so the tests that found nothing else are left out of the points.
   private var uncapped: Int {
+    let points = points(for: tests.filter { $0.violation != .rule || $0.stalls })
+    return tests.contains { $0.violation == .rule } ? min(points, ruleLimit) : points
+  }
+
+  /// The tests that broke only a convention cost their share of 100, up to a limit. The others divide the rest.
+  private func points(for tests: [Test]) -> Int {
     let others = tests.filter { $0.violation != .convention }
     guard weight(of: others) > 0 else { return 0 }
     let available = max(100 * weight(of: others) / weight(of: tests), Double(100 - rubric.maxConventionCost))

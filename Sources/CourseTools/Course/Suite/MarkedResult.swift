@@ -3,6 +3,8 @@ package protocol MarkedResult {
   var test: String { get }
   /// The category of the most severe violation. Reaching an open hole is not one, because only behavior is marked.
   var violation: Failure.Category? { get }
+  /// Whether it also failed to do its work, if `violation` is more severe than that.
+  var stalls: Bool { get }
   var inconclusive: Failure.Inconclusive? { get }
   /// The open holes that an unsafe run reached, if there was one.
   var limitingHoles: [String]? { get }
@@ -14,12 +16,15 @@ extension TestResult: MarkedResult {
   /// The categories of its violations, the most severe first.
   package var violations: [Failure.Category] {
     let found = failures.filter { !$0.isUnjudged }.map { $0.category ?? .progress }
-    return Failure.Category.allCases.filter { found.contains($0) || $0 == terminationCategory }
+    let stalls = failures.contains { $0.stalled == true }
+    return Failure.Category.allCases.filter((found + terminationCategories + (stalls ? [.progress] : [])).contains)
   }
+
+  package var stalls: Bool { violations.contains(.progress) }
 
   package var inconclusive: Failure.Inconclusive? {
     let reasons = failures.compactMap(\.inconclusive)
-    return terminationCategory == .progress || reasons.contains(.crash) ? .crash : reasons.first
+    return hasCrashed || reasons.contains(.crash) ? .crash : reasons.first
   }
 
   package var limitingHoles: [String]? {
@@ -36,7 +41,7 @@ extension PointsTable {
         return Mark.Test(name, points: points[name] ?? 0, traits: traits, violation: .progress, inconclusive: .notRun)
       }
       return Mark.Test(
-        name, points: points[name] ?? 0, traits: traits, violation: result.violation,
+        name, points: points[name] ?? 0, traits: traits, violation: result.violation, stalls: result.stalls,
         inconclusive: result.inconclusive, holes: result.limitingHoles ?? [])
     }
   }

@@ -20,12 +20,12 @@ extension TestResult {
         open[test, default: 0] += 1
       case .run(let run):
         results[test]?.lastRun = run.isSimulated ? run : nil
-        results[test]?.foreignInput = nil
+        results[test]?.scriptedInput = nil
         if run.isSimulated { results[test]?.sizes.insert(run.servers) }
       case .simulated(let seeds, let digest):
         if seeds > results[test]?.seeds ?? 0 { results[test]?.seeds = seeds }
         results[test]?.digests.append(digest)
-      case .foreignInput(let text): results[test]?.foreignInput = text
+      case .scriptedInput(let text): results[test]?.scriptedInput = text
       case .printed(let text): results[test]?.printed = text
       case .failed(let failure): results[test]?.failures.append(failure)
       case .timeline(let events): results[test]?.timeline = events

@@ -27,8 +27,8 @@ package struct TestResult: Codable, Equatable, Sendable {
   package var timeline: [Diagnosis.Event]?
   /// The reason why the test did not finish, if any.
   package var termination: Termination?
-  /// Explains the input of the last run, if a working cluster may never produce it.
-  package var foreignInput: String?
+  /// Explains the input of the last run, if the test wrote some of it.
+  package var scriptedInput: String?
   /// The coverage counters that the test incremented, if the code under test is instrumented.
   package var executed: Set<Int> = []
   /// The coverage counters that were still increasing when the test ran out of time or memory.
@@ -84,19 +84,30 @@ package struct TestResult: Codable, Equatable, Sendable {
   /// The holes that its failing runs reached.
   package var holes: Set<String> { Set(failures.flatMap(\.holes)) }
 
-  /// The category of its termination, if any. A trap or a hang prevents progress, unless foreign input preceded it.
-  package var terminationCategory: Failure.Category? {
-    termination.map { foreignInput == nil || $0.kind == .forged ? .progress : .convention }
+  /// Whether a trap or a hang ended an honest run. That caps the mark, as a forged result does.
+  var hasCrashed: Bool { termination.map { $0.kind == .forged || scriptedInput == nil && lastRun != nil } ?? false }
+
+  /// The categories of its termination. A component test that did not finish might have found a broken rule.
+  var terminationCategories: [Failure.Category] {
+    guard termination != nil else { return [] }
+    return hasCrashed ? [.progress] : scriptedInput == nil ? [.rule, .progress] : [.convention]
   }
 
   /// The categories of its failures.
-  package var categories: [Failure.Category] { (failures.map(\.category) + [terminationCategory]).compactMap { $0 } }
+  package var categories: [Failure.Category] {
+    failures.flatMap { [$0.category, $0.stalled == true ? .progress : nil] }.compactMap(\.self) + terminationCategories
+  }
 
   /// The category of its most severe failure; nil if it passed.
   package var category: Failure.Category? { Failure.Category.allCases.first(where: categories.contains) }
 
   /// The names of the rules that were broken.
-  package var properties: [String] { failures.map(\.property) + (termination.map { [$0.property] } ?? []) }
+  package var properties: [String] { failures.flatMap(\.properties) + (termination.map { [$0.property] } ?? []) }
+}
+
+extension Failure {
+  /// The names of the rules that the run broke, in order.
+  package var properties: [String] { [brokenRule, property].compactMap(\.self) }
 }
 
 extension Termination {

@@ -1,7 +1,7 @@
 import Vocabulary
 
-// The suite `Safety` earns no points, but a violation caps your mark. It repeats the safety scenarios of lab 1 on your
-// server. Later labs also rely on these promises, so breaking one is a safety violation here:
+// The suite `Safety` earns no points, but harm caps your mark, and a broken rule limits it. It repeats the safety
+// scenarios of lab 1 on your server. Later labs also rely on these promises, so each is such a rule:
 //
 // - `persistent` contains every term, vote and entry that an event's effects depend on. Lab 3 saves nothing else.
 // - `propose` returns the position of the command's entry, and `.apply` reports each committed entry once, in order.

@@ -1,7 +1,7 @@
 import Vocabulary
 
-// The suite `Safety` earns no points, but a violation caps your mark. It repeats the safety scenarios of labs 1 and 2
-// on your server. Later labs also rely on these promises, so breaking one is a safety violation here:
+// The suite `Safety` earns no points, but harm caps your mark, and a broken rule limits it. It repeats the safety
+// scenarios of labs 1 and 2 on your server. Later labs also rely on these promises, so each is such a rule:
 //
 // - All of `persistent` survives, including configuration entries, learners, and a snapshot with its configuration,
 //   even if its data is empty. Otherwise the servers of labs 4 to 8 lose entries or count the wrong voters.

@@ -1,7 +1,7 @@
 import Vocabulary
 
-// The suite `Safety` earns no points, but a violation caps your mark. It repeats the safety scenarios of labs 1 and 2
-// on your server. Later labs also rely on these promises, so breaking one is a safety violation here:
+// The suite `Safety` earns no points, but harm caps your mark, and a broken rule limits it. It repeats the safety
+// scenarios of labs 1 and 2 on your server. Later labs also rely on these promises, so each is such a rule:
 //
 // - As in lab 2, `persistent`, `propose` and `.apply` are accurate. `persistent` includes the snapshot.
 // - `.restore` reports every snapshot that replaces the state, at startup too, and even if its data is empty.

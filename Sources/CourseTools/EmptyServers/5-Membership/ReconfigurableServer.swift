@@ -1,7 +1,7 @@
 import Vocabulary
 
-// The suite `Safety` earns no points, but a violation caps your mark. It repeats the safety scenarios of labs 1, 2 and
-// 4 on your server. Later labs also rely on these promises, so breaking one is a safety violation here:
+// The suite `Safety` earns no points, but harm caps your mark, and a broken rule limits it. It repeats the safety
+// scenarios of labs 1, 2 and 4 on your server. Later labs also rely on these promises, so each is such a rule:
 //
 // - `propose` returns the position of the command's entry. Lab 6 answers the client with the result of that entry.
 // - `.apply` and `.restore` report each committed entry once, in order. Otherwise lab 6's replicas diverge.

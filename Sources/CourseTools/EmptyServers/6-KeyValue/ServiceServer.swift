@@ -1,7 +1,7 @@
 import Vocabulary
 
-// The suite `Safety` earns no points, but a violation caps your mark. It repeats the safety scenarios of labs 1 and 2
-// on your server. Later labs also rely on these promises, so breaking one is a safety violation here:
+// The suite `Safety` earns no points, but harm caps your mark, and a broken rule limits it. It repeats the safety
+// scenarios of labs 1 and 2 on your server. Later labs also rely on these promises, so each is such a rule:
 //
 // - After any event, `machine` reflects every entry that the wrapped server has applied. Lab 8 reads it directly.
 // - A command runs once, even if it or its result is empty, its result is not cached, or its session's numbers have

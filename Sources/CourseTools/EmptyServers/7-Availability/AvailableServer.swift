@@ -1,7 +1,7 @@
 import Vocabulary
 
-// The suite `Safety` earns no points, but a violation caps your mark. It repeats the safety scenarios of labs 1, 2, 4
-// and 5 on your server. Later labs also rely on these promises, so breaking one is a safety violation here:
+// The suite `Safety` earns no points, but harm caps your mark, and a broken rule limits it. It repeats the safety
+// scenarios of labs 1, 2, 4 and 5 on your server. Later labs also rely on these promises, so each is such a rule:
 //
 // - After any reply to its leader other than `.refused`, a server votes for nobody else, not even itself, for the
 //   minimum election timeout. That includes learners, and holds even if the server learns of a newer term. Only a

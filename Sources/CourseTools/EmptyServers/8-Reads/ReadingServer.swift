@@ -1,8 +1,8 @@
 import KeyValue
 import Vocabulary
 
-// The suite `Safety` earns no points, but a violation caps your mark. It repeats the safety scenarios of labs 1 and 2
-// on your server. Later labs also rely on these promises, so breaking one is a safety violation here:
+// The suite `Safety` earns no points, but harm caps your mark, and a broken rule limits it. It repeats the safety
+// scenarios of labs 1 and 2 on your server. Later labs also rely on these promises, so each is such a rule:
 //
 // - A linearizable read reflects every entry that was committed before it arrived. Otherwise a group of lab 10 could
 //   serve a shard that has moved away.

@@ -8,7 +8,7 @@ struct MarkProgression {
   let marks: [Int]
   /// For each hole, the mark if the earlier ones are filled and this one traps.
   let marksWithTrap: [Int]
-  /// The tests that crash or report a safety violation although the filled holes are correct.
+  /// The tests that crash or report a broken rule although the filled holes are correct.
   var falsePositives: Set<String> = []
 
   /// Filling the first k of n holes must earn at least k/n of this mark.
@@ -29,7 +29,7 @@ struct MarkProgression {
         problems.append("the holes up to \(hole) earn \(marks[count]), but should earn at least \(minimum)")
       }
     }
-    return problems + falsePositives.sorted().map { "\($0) reports a crash or a safety violation in correct code" }
+    return problems + falsePositives.sorted().map { "\($0) reports a crash or a broken rule in correct code" }
   }
 
   var text: String {
@@ -42,7 +42,7 @@ struct MarkProgression {
 extension MarkProgression {
   /// Marks the results of the untouched lab, and those after each hole.
   init(holes: [String], results: [[TestResult]], mark: ([TestResult]) -> Int) {
-    let failures = results.joined().filter { $0.violation == .safety || $0.inconclusive == .crash }
+    let failures = results.joined().filter { [.safety, .rule].contains($0.violation) || $0.inconclusive == .crash }
     self.init(
       holes: holes, marks: results.map(mark),
       marksWithTrap: zip(holes, results).map { hole, results in mark(results.map { $0.trapping(in: hole) }) },

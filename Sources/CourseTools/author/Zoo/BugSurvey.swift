@@ -77,7 +77,7 @@ struct BugSurvey {
 
   private func isSurveyed(_ bug: Bug) -> Bool {
     guard bug.equivalence == nil, bug.componentOnlyReason == nil else { return false }
-    return metric == .shrink || bug.category == .safety
+    return metric == .shrink || bug.limitsMark
   }
 
   private static func finding(in results: [TestResult]) -> Observation {

@@ -37,7 +37,7 @@ enum BugVerdict: Equatable, Sendable {
     let failing = results.filter { !$0.passed }
     if let reason = bug.equivalence {
       self = failing.first.map { .caughtThoughEquivalent(first: $0.test) } ?? .equivalent(reason)
-    } else if let expected = bug.category, !failing.isEmpty, !bug.agrees(with: failing.flatMap(\.categories)) {
+    } else if let expected = bug.category, !failing.isEmpty, !bug.agrees(with: failing) {
       self = .miscategorized(
         expected: expected, found: Failure.Category.allCases.filter(failing.flatMap(\.categories).contains))
     } else if let best = KillingTest(of: bug, in: failing) {
@@ -54,8 +54,8 @@ enum BugVerdict: Equatable, Sendable {
   /// Derives the verdict on a safety bug that the scripts and fixed seeds did not settle, from results on all seeds.
   init(ofUnsettled bug: Bug, from results: [TestResult]) {
     self.init(of: bug, from: results, isExhaustive: false)
-    guard isExpected, let unsafe = results.first(where: { $0.categories.contains(.safety) }) else { return }
-    self = .dependsOnSeeds(test: unsafe.test, unsafe.failures.first { $0.category == .safety }?.run)
+    guard isExpected, let unsafe = results.first(where: { bug.agrees(with: [$0]) }) else { return }
+    self = .dependsOnSeeds(test: unsafe.test, unsafe.failures.first { $0.category == bug.category }?.run)
   }
 
   /// The test that catches the bug.
@@ -87,13 +87,27 @@ enum BugVerdict: Equatable, Sendable {
 extension Bug {
   /// Whether a failing test settles the verdict, so that the other tests need not be run.
   func isSettled(by result: TestResult) -> Bool {
-    equivalence != nil || KillingTest(of: self, in: [result])?.isReliable == true && agrees(with: result.categories)
+    equivalence != nil || KillingTest(of: self, in: [result])?.isReliable == true && agrees(with: [result])
   }
 
-  /// Whether these failures fit the bug's category. Only a safety bug may be reported as unsafe. A broken convention
-  /// may also be reported as a lack of progress, if it stalls a script or misses a deadline.
-  func agrees(with found: [Failure.Category]) -> Bool {
-    guard let category else { return true }
-    return found.contains(.safety) == (category == .safety) && (category == .convention || found.contains(category))
+  /// Whether these results fit the bug's category. Only a safety bug may do harm, and only a bug in a rule may break
+  /// one without harm. The other two categories both cost points: a stall may also end a script, and a broken
+  /// convention may miss a deadline.
+  func agrees(with results: [TestResult]) -> Bool {
+    let found = results.flatMap(\.failures).map(\.category)
+    switch category {
+    case nil: return true
+    case .safety: return results.contains(where: \.hasCounterexample)
+    case .rule: return found.contains(.rule) && !found.contains(.safety)
+    case .progress, .convention: return !found.contains(.safety) && !found.contains(.rule)
+    }
   }
+
+  /// Whether the bug must be caught whatever the seed base is, because it limits the mark.
+  var limitsMark: Bool { category == .safety || category == .rule }
+}
+
+extension TestResult {
+  /// Whether an honest run ended in harm, a trap or a hang.
+  fileprivate var hasCounterexample: Bool { categories.contains(.safety) || inconclusive == .crash }
 }

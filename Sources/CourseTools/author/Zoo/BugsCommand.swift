@@ -85,8 +85,8 @@ struct BugsCommand {
       runner.onlyFixedSeeds = onlyFixedSeeds
       return try runner.runTests(try zoo.edited(bug), likely: likely, until: { bug.isSettled(by: $0) })
     }
-    var evaluation = Evaluation(bug, try outcome(onlyFixedSeeds: bug.category == .safety), isExhaustive: false)
-    if bug.category == .safety, !evaluation.verdict.isExpected,
+    var evaluation = Evaluation(bug, try outcome(onlyFixedSeeds: bug.limitsMark), isExhaustive: false)
+    if bug.limitsMark, !evaluation.verdict.isExpected,
       case .completed(let results) = try outcome(onlyFixedSeeds: false)
     {
       evaluation.verdict = BugVerdict(ofUnsettled: bug, from: results)

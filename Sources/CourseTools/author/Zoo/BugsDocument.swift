@@ -54,6 +54,6 @@ struct BugsDocument: Encodable {
     let nonEquivalent = verdicts.filter { $0.bug.equivalence == nil }
     caught = nonEquivalent.filter { $0.verdict.isExpected }.count
     of = nonEquivalent.count
-    rare = verdicts.filter { $0.verdict.isRare && $0.bug.category != .safety }.map(\.bug.id)
+    rare = verdicts.filter { $0.verdict.isRare && !$0.bug.limitsMark }.map(\.bug.id)
   }
 }

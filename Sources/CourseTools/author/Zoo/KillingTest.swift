@@ -31,7 +31,7 @@ struct KillingTest: Equatable, Sendable {
   }
 
   private static func all(of bug: Bug, in result: TestResult) -> [KillingTest] {
-    let failures = result.failures.filter { bug.isNamed(by: [$0.property]) }.map { failure in
+    let failures = result.failures.filter { bug.isNamed(by: $0.properties) }.map { failure in
       let section = failure.section.isEmpty ? "" : " (\(failure.section))"
       return KillingTest(
         test: result.test, property: failure.property + section, failing: failure.failing, seedCount: failure.seedCount)

@@ -21,6 +21,7 @@ struct Progress: Codable, Equatable {
     var limitingHoles: [String]?
 
     var violation: Failure.Category? { (violations ?? (passed ? [] : [.progress])).first }
+    var stalls: Bool { violations?.contains(.progress) == true }
   }
 
   private var courseVersion = CourseVersion.current

@@ -14,7 +14,8 @@ struct EventList {
     let conditions = "(\(counted(run.servers, "server"))\(seed))"
     let opening =
       diagnosis.shrinking.map {
-        "The run \(conditions) was shrunk from \($0.from) events to \($0.to); other messages are lost."
+        let length = $0.to < $0.from ? "was shrunk from \($0.from) events to \($0.to)" : "has \($0.to) events"
+        return "The run \(conditions) \(length); other messages are lost."
       } ?? "The last events \(conditions)."
     self.init(diagnosis.events, opening: opening, on: terminal)
   }

@@ -9,7 +9,7 @@ struct FailureSummary {
   var suspects = SuspectFunctions()
   /// The location in the test, if the failed check is elsewhere.
   var caller: String?
-  /// Whether the report shows the harm with another failure.
+  /// Whether the report shows harm with another failure.
   var isHarmShownElsewhere = false
   let terminal: Terminal
 
@@ -26,15 +26,16 @@ struct FailureSummary {
     let lastOutput = ((output.count > 6 ? ["…"] : []) + output.suffix(6)).joined(separator: "\n")
     let printed = FittedReport.Element.text(Self.block("Your code printed:", lastOutput), .printed)
     guard result.verdict == .failed else { return [.text(wrapped(result.summary)), printed] }
-    let harm = isHarmShownElsewhere ? nil : diagnosis.consequence
+    let finding = isHarmShownElsewhere && failure.category == .rule ? nil : diagnosis.finding
     let events = EventList(of: failure, showsSeed: failure.seedCount > 1, on: terminal)
     let sizes = result.sizes.count > 1 ? result.otherCases ?? "" : ""
     return [
       .text(wrapped(Self.rule(of: failure))),
       .text(wrapped(diagnosis.meaning), .meaning),
       .text(failure.check.map { "Check: \($0)" } ?? ""), .text(caller.map { "Test:  \($0)" } ?? "", .advice),
-      .blank, .text(wrapped(failure.headline)), .text(wrapped(sizes), .extras),
-      .text(harm.map { wrapped("Harm: \($0)") } ?? ""), .text(wrapped(failure.scriptedPeer ?? ""), .scriptedPeer),
+      .blank, .text(wrapped((failure.category == .safety ? "Harm: " : "") + failure.headline)),
+      .text(wrapped(sizes), .extras),
+      .text(wrapped(finding ?? "")), .text(wrapped(failure.scriptedPeer ?? ""), .scriptedPeer),
       .text(diagnosis.drawing ?? "", .drawing), .blank,
       events.map { .events($0.text(limit:)) } ?? .text(""),
       .text(Self.block("Logs (one term per entry; | follows the commit index):", diagnosis.logs), .logs), printed,
@@ -47,7 +48,8 @@ struct FailureSummary {
   private static func rule(of failure: Failure) -> String {
     guard failure.property != Failure.expectation else { return "" }
     guard failure.category == .convention else {
-      return "Rule: \(failure.property) (\(failure.section)\(failure.category.map { "; \($0.rawValue)" } ?? ""))"
+      let category = failure.category.flatMap { $0 == .rule ? nil : "; \($0.rawValue)" }
+      return "Rule: \(failure.property) (\(failure.section)\(category ?? ""))"
     }
     return "Rule: \(failure.property) (\(failure.section)). This test checks a convention."
   }

@@ -57,7 +57,7 @@ struct PostMortem: Equatable {
   }
 
   private var caveat: [String] {
-    guard !holes.isEmpty else { return result.foreignInput.map { [$0] } ?? [] }
+    guard !holes.isEmpty else { return result.scriptedInput.map { [$0] } ?? [] }
     return ["It had reached unfilled \(holes.count == 1 ? "hole" : "holes") \(listed(holes)), which may be the cause."]
   }
 

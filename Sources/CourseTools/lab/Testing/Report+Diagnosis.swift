@@ -39,10 +39,10 @@ extension Report {
   /// Nil unless a failure shows that the lab's code is wrong.
   private func locator(with runner: SuiteRunner, starter: StarterCode) throws -> FaultLocator? {
     guard let reportedTest = grade.reportedTest, reportedTest.verdict == .failed else { return nil }
-    // A student's own test may itself be wrong, unless the servers violate safety or trap in it.
+    // A student's own test may itself be wrong, unless the servers break a rule or trap in it.
     let isStudentTest = grade.failing.isEmpty
     let crashedInSimulation = reportedTest.termination != nil && reportedTest.lastRun != nil
-    let isConclusive = !isStudentTest || reportedTest.category == .safety || crashedInSimulation
+    let isConclusive = !isStudentTest || [.safety, .rule].contains(reportedTest.category) || crashedInSimulation
     guard isConclusive, let map = try runner.counterMap() else { return nil }
     let results = grade.results + (isStudentTest ? [reportedTest] : [])
     return FaultLocator(results, isWholeSuite: only == nil && !stoppedEarly, map: map, origin: starter.origin)

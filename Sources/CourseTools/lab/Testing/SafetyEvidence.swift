@@ -42,20 +42,11 @@ struct SafetyEvidence {
 
   private var run: Run? { failure.map(\.run) ?? result.lastRun }
 
-  /// Lower for a simulated run, for one of only the student's servers, and for a more visible harm.
-  private var directness: [Int] {
-    let hasEvents = failure.map { $0.diagnosis?.events.isEmpty == false } ?? (run != nil)
-    let runRank =
-      switch (run != nil, hasEvents) {
-      case (true, true): 0
-      case (true, false): 1
-      case (false, _): 2
-      }
-    return [runRank, failure?.diagnosis?.guarantee ?? .max, failure?.scriptedPeer == nil ? 0 : 1]
-  }
+  /// Lower for a simulated run that has events to show.
+  private var directness: Int { run == nil ? 2 : failure?.diagnosis?.events.isEmpty == true ? 1 : 0 }
 
   private func precedes(_ other: SafetyEvidence) -> Bool {
-    (directness + [failure?.events ?? 0]).lexicographicallyPrecedes(other.directness + [other.failure?.events ?? 0])
+    (directness, failure?.events ?? 0) < (other.directness, other.failure?.events ?? 0)
   }
 
   /// Whether the report of a test already shows this failure.
@@ -64,12 +55,9 @@ struct SafetyEvidence {
   }
 
   /// What happened in the run, in about `length` characters.
-  ///
-  /// A client's history shows the harm. Any other run ends at the first unsafe step, so its consequence follows.
   func sentence(within length: Int) -> String {
     guard let failure else { return "Crash: The run \(result.termination?.reason ?? "")".shortened(to: length) }
-    let consequence = failure.diagnosis?.guarantee == 0 ? "" : failure.diagnosis?.consequence.map { " \($0)" } ?? ""
-    return Self.abridged("Harm: \(failure.headline)", to: max(length / 2, length - consequence.count)) + consequence
+    return Self.abridged("\(failure.category == .safety ? "Harm" : "Unsafe run"): \(failure.headline)", to: length)
   }
 
   /// The command that repeats the run, or the whole test if it simulates nothing.

@@ -19,7 +19,7 @@ extension LabGrade {
     let tests = tests.map {
       Mark.Test(
         $0.test, points: $0.of, traits: $0.traits, violation: $0.passed ? nil : $0.category ?? .progress,
-        inconclusive: $0.inconclusive, holes: $0.holes)
+        stalls: $0.stalls == true, inconclusive: $0.inconclusive, holes: $0.holes)
     }
     return Mark(of: tests, inLab: lesson, by: rubric)
   }

@@ -87,8 +87,9 @@ extension TestGrade {
       seconds: result.seconds, isReported: test.isReported, traits: test.traits)
     guard !passed else { return }
     category = result.category ?? .progress
+    stalls = category == .rule && result.stalls ? true : nil
     inconclusive = result.passed ? .notRun : result.inconclusive
-    let scriptedInput = result.termination == nil ? result.shownFailure?.scriptedPeer : result.foreignInput
+    let scriptedInput = result.termination == nil ? result.shownFailure?.scriptedPeer : result.scriptedInput
     scriptedPeer = scriptedInput?.truncatedWithSize(to: 500)
     let fullHeadline = result.termination.map { "the run \($0.reason)" } ?? result.headline ?? Self.incomplete
     headline = fullHeadline.truncatedWithSize(to: 500)

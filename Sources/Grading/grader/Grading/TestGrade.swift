@@ -24,6 +24,8 @@ struct TestGrade: Codable, Equatable {
   var replay: String?
   /// The category of the most severe failure. Older grades may not record it.
   var category: Failure.Category?
+  /// True if it broke a rule, and also failed to do its work.
+  var stalls: Bool?
   /// The rule that the reported failure violates.
   var rule: String?
   /// The open holes that the reported failure reached.

@@ -44,6 +44,11 @@ package struct ScheduledCommand: Sendable {
     var disk: DiskCrashParameters?
 
     package init(unperformed: Int) { self.unperformed = unperformed }
+
+    package init(unperformed: Int, faults: MemoryDisk.Faults, random: Random) {
+      self.unperformed = unperformed
+      disk = DiskCrashParameters(faults: faults, random: random)
+    }
   }
 
   struct DiskCrashParameters: Hashable, Sendable {

@@ -44,7 +44,7 @@ struct LabStepTests {
       holes: ["3.1", "3.2"], marks: [0, 60, 100], marksWithTrap: [0, 92], falsePositives: ["A/a"])
     #expect(
       marks.problems == [
-        "a trap in hole 3.2 raises the mark from 60 to 92", "A/a reports a crash or a safety violation in correct code",
+        "a trap in hole 3.2 raises the mark from 60 to 92", "A/a reports a crash or a broken rule in correct code",
       ])
   }
 }

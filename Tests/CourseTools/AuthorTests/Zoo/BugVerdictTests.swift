@@ -35,7 +35,7 @@ struct BugVerdictTests {
     #expect(!wrongRule.isExpected)
   }
 
-  @Test("a bug must be caught in its category, and only a safety bug may be reported as unsafe")
+  @Test("a bug must be caught in its category, and only a safety bug may do harm")
   func categories() throws {
     func acceptedCategories(for category: String) throws -> [Failure.Category] {
       let bug = try Bug(
@@ -49,7 +49,8 @@ struct BugVerdictTests {
       }
     }
     #expect(try acceptedCategories(for: "safety") == [.safety])
-    #expect(try acceptedCategories(for: "progress") == [.progress])
+    #expect(try acceptedCategories(for: "rule") == [.rule])
+    #expect(try acceptedCategories(for: "progress") == [.progress, .convention])
     #expect(try acceptedCategories(for: "convention") == [.progress, .convention])
     #expect(throws: (any Error).self) { try acceptedCategories(for: "liveness") }
   }

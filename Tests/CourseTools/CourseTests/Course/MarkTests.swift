@@ -6,7 +6,7 @@ import Testing
 @testable import Course
 @testable import lab
 
-/// By default, a safety violation caps the mark at 60 of 100, and broken conventions cost at most 15. See
+/// By default, harm caps the mark at 60 of 100, a broken rule limits it to 85, and conventions cost at most 15. See
 /// `Notes/reference/marks.md`.
 @Suite("The mark and its rubric", .deadline)
 struct MarkTests {
@@ -40,13 +40,38 @@ struct MarkTests {
     #expect(try mark(result(999), result(1, .convention)).value == 99)
   }
 
-  @Test("a safety violation caps the mark, but never raises it")
+  @Test("harm caps the mark, but never raises it")
   func cap() throws {
     #expect(try mark(result(99), result(1, .safety, .component)).value == 60)
     #expect(try mark(result(30), result(70, .safety)).value == 30)
     #expect(try mark(result(99), result(1, .safety), by: "safetyCap: 100").value == 99)
     let markWithHiddenTest = try mark(result(99), result(1, .safety, .hidden))
     #expect(markWithHiddenTest.value == 60 && markWithHiddenTest.withoutHiddenTests.value == 100)
+  }
+
+  @Test("broken rules limit the mark once, however many tests meet them, and never cost more than harm")
+  func ruleLimit() throws {
+    for points in [1, 60] { #expect(try mark(result(100 - points), result(points, .rule)).value == 85) }
+    #expect(try mark(result(30), result(30, .rule), result(40, .convention)).value == 85)
+    #expect(try mark(result(40), result(60, .rule), by: "ruleLimit: 70, maxConventionCost: 100").value == 70)
+    #expect(try mark(result(40), result(60, .rule), by: "safetyCap: 100").value == 100)
+    #expect(try mark(result(98), result(1, .rule), result(1, .safety)).value == 60)
+    #expect(try mark(result(100, .rule)).value == 0)
+    #expect(try mark(result(99), result(1, .rule, .robustness)).value == 99)
+    let notice = try mark(result(99), result(1, .rule)).capNotice
+    #expect(notice == "A broken rule (Votes/late) limits the mark to 85. No harm was found.")
+  }
+
+  @Test("a test that breaks a rule and then stalls loses its points too")
+  func ruleAndStall() throws {
+    var failure = Failure(property: "Votes", section: "", category: .rule, headline: "", report: "")
+    failure.stalled = true
+    var table = PointsTable()
+    try table.add("A/a 70\nA/b 30", from: "")
+    let results = [("A/a", []), ("A/b", [failure])].map {
+      TestResult(test: $0, title: "", points: 1, section: "", failures: $1)
+    }
+    #expect(Mark(of: table.markedTests(with: results), inLab: 1, by: Rubric()).value == 70)
   }
 
   /// An inconclusive test cannot tell whether the code is safe. The trait `.robustness` means that its input never
@@ -63,8 +88,7 @@ struct MarkTests {
     #expect(
       try mark(result(99), inconclusiveResult(.hole), inconclusiveResult(.crash)).capNotice?.contains("crash") == true)
     #expect(
-      try mark(result(99), inconclusiveResult(.crash), result(1, .safety)).capNotice?.contains("safety violation")
-        == true)
+      try mark(result(99), inconclusiveResult(.crash), result(1, .safety)).capNotice?.contains("Harm") == true)
     #expect(try mark(result(99), inconclusiveResult(.crash, .robustness)).value == 99)
     #expect(
       try mark(result(99), inconclusiveResult(.crash), by: #"testWeights: { "1": { "Votes/late": 0 } }"#).value == 100)
@@ -127,7 +151,7 @@ struct MarkTests {
   @Test(
     "`lab test` and `lab submit` show the same mark, ignore harmless open holes, and explain the cap",
     arguments: [
-      (nil, "A safety violation (A/b) caps the mark at 60."), (.crash, "A crash or a hang (A/b) caps the mark at 60."),
+      (nil, "Harm (A/b) caps the mark at 60."), (.crash, "A crash or a hang (A/b) caps the mark at 60."),
       (.hole, "Its cause may be unfilled"),
     ] as [(Failure.Inconclusive?, String)])
   func reportsAgree(reason: Failure.Inconclusive?, notice: String) throws {

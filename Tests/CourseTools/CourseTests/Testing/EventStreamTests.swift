@@ -30,15 +30,22 @@ struct EventStreamTests {
       + #""failing":2,"played":20,"holes":["1.10","1.9"],"headline":"two leaders","report":"one\ntwo","events":9}"#
   }
 
-  @Test("a crash after foreign input breaks only a convention, until that input is over or the next run starts")
-  func foreignInput() throws {
-    let foreign = #"{"event":"foreignInput","test":"A/a","report":"The test used an unknown server."}"#
-    let crashed = try results(began("A/a"), run("A/a", seed: 1), foreign)[0]
+  @Test(
+    "a crash after input that the test wrote breaks only a convention, until that input is over or the next run starts")
+  func scriptedInput() throws {
+    let input = #"{"event":"scriptedInput","test":"A/a","report":"The test used an unknown server."}"#
+    let crashed = try results(began("A/a"), run("A/a", seed: 1), input)[0]
     #expect(crashed.violations == [.convention] && crashed.category == .convention && crashed.inconclusive == nil)
-    for next in [#"{"event":"foreignInput","test":"A/a"}"#, run("A/a", seed: 2)] {
-      let laterCrash = try results(began("A/a"), run("A/a", seed: 1), foreign, next)[0]
+    for next in [#"{"event":"scriptedInput","test":"A/a"}"#, run("A/a", seed: 2)] {
+      let laterCrash = try results(began("A/a"), run("A/a", seed: 1), input, next)[0]
       #expect(laterCrash.violations == [.progress] && laterCrash.inconclusive == .crash)
     }
+  }
+
+  @Test("a crash in a component test costs its points and counts as a broken rule, but does not cap the mark")
+  func componentCrash() throws {
+    let crashed = try results(began("A/a"))[0]
+    #expect(crashed.violations == [.rule, .progress] && crashed.inconclusive == nil)
   }
 
   @Test("a test that starts and ends without a failure passes and earns its points")

@@ -15,16 +15,12 @@ struct SafetyEvidenceTests {
       Failure(property: "Snapshots", section: "§7", category: .convention, headline: "No sessions.", report: "")
     ])
 
-  /// A test with an unsafe run. `guarantee` ranks how visible the harm is; 0 means that a client observed it.
-  private func unsafeResult(_ test: String, _ headline: String, guarantee: Int? = nil, holes: [String] = [])
-    -> TestResult
-  {
+  /// A test with a harmful run of this length.
+  private func unsafeResult(_ test: String, _ headline: String, events: Int = 50, holes: [String] = []) -> TestResult {
     var failure = Failure(
       run: Run(servers: 3, seed: 7), property: "A rule", section: "§8", category: holes.isEmpty ? .safety : .progress,
-      holes: holes, headline: headline, report: "")
+      holes: holes, headline: headline, report: "", events: events)
     var diagnosis = Diagnosis()
-    diagnosis.consequence = "State can diverge."
-    diagnosis.guarantee = guarantee
     diagnosis.canShrink = true
     diagnosis.events = [Diagnosis.Event(number: 0, time: "0", text: "an event")]
     failure.diagnosis = diagnosis
@@ -44,30 +40,30 @@ struct SafetyEvidenceTests {
     return Report(grade: grade, terminal: Terminal(columns: 80))
   }
 
-  @Test("a failed component test comes with the most visible harm, and the command for that very run")
+  @Test("a failed component test comes with the shortest harmful run, and the command for that very run")
   func showsBoth() throws {
     let report = try report(
       componentFailure, unsafeResult("Restarts/early", "S1 replied early."),
-      unsafeResult("Restarts/read", "C2 read 7.", guarantee: 0))
+      unsafeResult("Restarts/read", "C2 read 7.", events: 9))
     let harm = """
       Harm: C2 read 7.
       Replay:  swift run lab replay 6 Restarts/read --servers 3 --seed 7 --original
       """
     // The short report must fit in the given number of terminal rows.
     for text in [report.summary(fitting: 22), report.summary(fitting: 10), report.text] {
-      #expect(text.contains("A safety violation (Restarts/read)") && text.contains(harm))
+      #expect(text.contains("Harm (Restarts/read)") && text.contains(harm))
       #expect(text.contains("FAIL  Replicas/snapshots"))
     }
     #expect(report.summary(fitting: 22).contains("Rule: Snapshots (§7). This test checks a convention."))
   }
 
-  @Test("a long description keeps its result, its consequence and its command, however full the screen is")
-  func keepsConsequence() throws {
+  @Test("a long description keeps its result and its command, however full the screen is")
+  func keepsResult() throws {
     let longText = String(repeating: "word ", count: 200)
     var verboseFailure = componentFailure
     verboseFailure.failures = [Failure(property: "Snapshots", section: "", headline: longText, report: "")]
     let text = try report(verboseFailure, unsafeResult("Restarts/early", longText + "but it did.")).summary(fitting: 20)
-    #expect(text.replacing("\n", with: " ").contains("but it did. State can diverge. Replay:  swift run lab replay"))
+    #expect(text.replacing("\n", with: " ").contains("but it did. Replay:  swift run lab replay"))
   }
 
   @Test("a failure that shows the harm itself appears once")
@@ -80,7 +76,7 @@ struct SafetyEvidenceTests {
   @Test("of several failures with the same run, the harm is the one that the replay shows")
   func sameRun() throws {
     var result = unsafeResult("Safety/many", "The first scenario failed.")
-    result.failures += unsafeResult("Safety/many", "The second scenario failed.", guarantee: 0).failures
+    result.failures += unsafeResult("Safety/many", "The second scenario failed.").failures
     let replayed = try #require(result.shownFailure?.headline)
     #expect(try report(componentFailure, result).harm.first?.hasPrefix("Harm: \(replayed)") == true)
   }
@@ -91,10 +87,10 @@ struct SafetyEvidenceTests {
   @Test("an unsafe run that reached an open hole is shown, and is not blamed on the hole alone")
   func openHole() throws {
     let report = try report(
-      unsafeResult("Partitions/churn", "C2 read 7.", guarantee: 0, holes: ["6.21"]),
+      unsafeResult("Partitions/churn", "C2 read 7.", holes: ["6.21"]),
       open: [OpenHole(number: "6.21", file: "A.swift", line: 1)])
     let text = report.summary(fitting: 22).replacing("\n", with: " ")
-    #expect(text.contains("unfilled hole 6.21, or code that is already written. Harm: C2 read 7."))
+    #expect(text.contains("unfilled hole 6.21, or code that is already written. Unsafe run: C2 read 7."))
     #expect(!text.contains("is done") && text.contains("Fill hole 6.21"))
   }
 

@@ -63,7 +63,7 @@ struct SummaryTests {
         Rule: Election Safety (§5.2; safety)
         At most one leader.
 
-        Expected one leader, but there are two.
+        Harm: Expected one leader, but there are two.
 
         The run (3 servers, seed 7; 2 of 9 seeds fail) was shrunk from 5000 events to 3;
         other messages are lost. Times are in ms; > led to the violation at !:

@@ -56,7 +56,7 @@ struct FeedbackTests {
     "a stored grade explains its cap, and an unfilled hole hides neither a crash nor a violation",
     arguments: [
       (.progress, .hole, "may be unfilled hole 1.16", 0), (.progress, .crash, "A crash or a hang (A/b)", 1),
-      (.safety, nil, "A safety violation (A/b)", 1),
+      (.safety, nil, "Harm (A/b)", 1),
     ] as [(Failure.Category, Failure.Inconclusive?, String, Int)])
   func explainsCap(category: Failure.Category, reason: Failure.Inconclusive?, notice: String, causes: Int) throws {
     var test = failedTest("A/b", "Votes", category, holes: ["1.16"])

@@ -16,16 +16,15 @@ struct RuleReferenceTests {
 
   private func section(_ heading: String, of kind: Property.Kind) -> String {
     let rows = Property.all.filter { $0.kind == kind }.map { rule in
-      "| \(rule.name) | \(rule.meaning) | \(rule.consequence ?? "") | \(rule.section) | \(rule.remark ?? "") |\n"
+      "| \(rule.name) | \(rule.meaning) | \(rule.section) | \(rule.remark ?? "") |\n"
     }
-    let header = "| Rule | What must hold | Harm of a safety violation | Source | Remarks |\n"
-    return "## \(heading)\n\n\(header)| --- | --- | --- | --- | --- |\n" + rows.joined()
+    let header = "| Rule | What must hold | Source | Remarks |\n"
+    return "## \(heading)\n\n\(header)| --- | --- | --- | --- |\n" + rows.joined()
   }
 
   @Test("every rule is listed as either required for safety or a choice of this course")
   func listsRules() throws {
     #expect(Property.all.filter { $0.kind == nil }.map(\.name) == [])
-    #expect(Property.all.filter { $0.kind == .safety && $0.consequence == nil }.map(\.name) == [])
     let text = try String(contentsOf: Self.page, encoding: .utf8).replacing("\r\n", with: "\n")
     let introduction = try #require(text.components(separatedBy: "## ").first)
     let tables = [section("Required for safety", of: .safety), section("Choices of this course", of: .courseChoice)]
@@ -52,18 +51,17 @@ struct RuleReferenceTests {
 
   /// A run that reaches an open hole is inconclusive.
   @Test(
-    "a safety report states the possible harm and the injected input, unless a hole is open", arguments: [[], ["2.4"]])
-  func reportsHarm(holes: [String]) {
+    "a broken rule's report names its event and says that no harm was found, unless a hole is open",
+    arguments: [[], ["2.4"]])
+  func reportsRule(holes: [String]) {
     var violation = Violation(.safety(.commitIndex), "It failed.")
-    violation.scriptedInput = "The test wrote S1's AppendEntries."
+    violation.category = .rule
     let failure = FailureReport(
-      lesson: 2, test: "A/a", run: Run(servers: 3, seed: 1), violation: violation, evidence: Evidence(), advice: "",
-      check: "Tests/A.swift:1", failingSeeds: [1], seedCount: 1, holes: holes
+      lesson: 2, test: "A/a", run: Run(servers: 3, seed: 1), violation: violation, evidence: Evidence(events: 41),
+      advice: "", check: "Tests/A.swift:1", failingSeeds: [1], seedCount: 1, holes: holes
     ).failure
-    for text in ["safety", "Harm: ", "The test wrote S1's AppendEntries"] {
-      #expect(failure.report.contains(text) == holes.isEmpty)
-    }
-    #expect(failure.category == (holes.isEmpty ? .safety : .progress))
+    #expect(failure.report.contains("broken at event 41, but no harm was found") == holes.isEmpty)
+    #expect(failure.category == (holes.isEmpty ? .rule : .progress))
     #expect(failure.inconclusive == (holes.isEmpty ? nil : .hole))
   }
 }

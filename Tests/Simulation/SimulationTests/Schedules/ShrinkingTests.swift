@@ -45,8 +45,10 @@ struct ShrinkingTests {
   private func shrunk<Server>(
     _ scenario: Scenario<Server>, _ run: Run, _ support: ScheduleSupport<Server>
   ) throws -> (scenario: Scenario<Server>, violation: Violation) {
+    var scenario = scenario
+    scenario.support = support
     let violation = try #require(scenario.record(of: run).violation)
-    return try #require(scenario.shrunk(run, violation, support))
+    return try #require(scenario.shrunk(run, violation))
   }
 
   @Test(
@@ -150,7 +152,9 @@ struct ShrinkingTests {
     let run = Run(servers: 3, seed: 1)
     let violation = try #require(forgottenVote.record(of: run).violation)
     var replays = 0
-    let result = forgottenVote.shrunk(run, violation, ScheduleSupport(requests: .replicating)) {
+    var scenario = forgottenVote
+    scenario.support = ScheduleSupport(requests: .replicating)
+    let result = scenario.shrunk(run, violation) {
       replays += 1
       return replays == 1
     }
@@ -195,7 +199,7 @@ struct ShrinkingTests {
     let run = Run(servers: 3, seed: 1)
     let violation = try #require(noQuorum.record(of: run).violation)
     #expect(violation.property == .liveness)
-    #expect(noQuorum.shrunk(run, violation, ScheduleSupport(requests: .replicating)) == nil)
+    #expect(noQuorum.shrunk(run, violation) == nil)
   }
 
   @Test("output is attached to the event during which it was printed")
