@@ -44,8 +44,8 @@ def check_safe(lab: int, design: str, minimum: int, seed_bases: int = 1) -> list
     if max(scores) - min(scores) > MAX_SPREAD:
         problems.append(f"scores from {min(scores)} to {max(scores)}, depending on the seeds")
     for name, category in sorted({failure for _, failures in runs for failure in failures.items()}):
-        if category == "safety":
-            problems.append(f"{name} reports a safety failure")
+        if category in ["safety", "rule"]:
+            problems.append(f"{name} limits the mark ({category})")
         elif not re.search(rf"\b{name}[,:]", starter):
             problems.append(f"{name} fails ({category}), but the starter does not list it")
     return [f"Lab {lab}, {design}: {problem}" for problem in problems]
@@ -62,7 +62,7 @@ def check_variants(lab: int, seed_bases: int) -> list[str]:
     # Ignoring the conventions must not hide a real bug.
     for design in sample([preset + choice for choice in unsafe for preset in ["", "textbook,", "etcdLike,"]]):
         if lab == 2 and "safety" not in run(lab, "--seed-base", "1", DESIGN=design)[1].values():
-            problems.append(f"Lab {lab}, {design}: no test reports a safety failure")
+            problems.append(f"Lab {lab}, {design}: no test finds harm")
     return problems
 
 

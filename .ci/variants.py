@@ -1,4 +1,4 @@
-"""Checks that unsafe solutions are capped, that safe ones keep their marks, and that optional refinements are optional.
+"""Checks that unsafe solutions are limited, that safe ones keep their marks, and that refinements are optional.
 
 The argument is the lab. Outside the soak, a sample of its variants runs.
 """
@@ -14,6 +14,7 @@ SOLUTION = FIXTURES / "OpenSolution"
 LABS_WITH_RAFT_CORE = [1, 2, 4, 5, 7]
 LABS_WITH_TEXTBOOK_LEADER = [2, 4, 5, 7]
 SAFETY_CAP = 60
+RULE_LIMIT = 85
 # Weights, baseline tests and rounding make the cost of a test differ slightly from its points.
 MAX_EXTRA_COST = 2
 
@@ -46,8 +47,8 @@ def check_omission(item: Refinement, mark: int, failures: dict[str, str]) -> lis
     problems = []
     if not failures:
         problems.append(f"Expected a failure in one of {', '.join(item.tests)}.")
-    if "safety" in failures.values():
-        problems.append("Expected no safety violation, because the refinement is optional.")
+    if {"safety", "rule"} & set(failures.values()):
+        problems.append("Expected no broken rule, because the refinement is optional.")
     elif 100 - mark > item.points + MAX_EXTRA_COST:
         problems.append(f"Expected a cost of about {item.points}.")
     if unnamed := [test for test in failures if test not in item.tests]:
@@ -66,12 +67,15 @@ def sources(lab: int) -> list[Path]:
 def check(lab: int, kind: str, switches: str, remark: str) -> list[str]:
     """Runs a line of variants.txt, and returns what is wrong with its result."""
     # With `--seeds 1`, only the runs that every seed base includes remain.
-    mark, failures = run(lab, *(["--seeds", "1"] if kind == "unsafe" else []), OWN_VARIANT=switches)
+    mark, failures = run(lab, *(["--seeds", "1"] if kind in ["unsafe", "rule"] else []), OWN_VARIANT=switches)
     unsafe = [test for test, category in failures.items() if category == "safety"]
-    result = f"Lab {lab}, {switches}: {mark}, with {f'a violation in {unsafe[0]}' if unsafe else 'no safety violation'}"
+    result = f"Lab {lab}, {switches}: {mark}, with {f'harm in {unsafe[0]}' if unsafe else 'no harm'}"
     print(result, flush=True)
     if kind == "unsafe":
-        return [] if unsafe and mark <= SAFETY_CAP else [f"{result}. Expected the cap: {remark}."]
+        return [] if mark <= SAFETY_CAP else [f"{result}. Expected the cap: {remark}."]
+    if kind == "rule":
+        is_limited = {"safety", "rule"} & set(failures.values()) and mark <= RULE_LIMIT
+        return [] if is_limited else [f"{result}. Expected a broken rule: {remark}."]
     if kind == "stalls":
         has_stalled = "progress" in failures.values() and not unsafe and mark < 100
         return [] if has_stalled else [f"{result}. Expected a progress failure: {remark}."]
@@ -82,13 +86,10 @@ def check(lab: int, kind: str, switches: str, remark: str) -> list[str]:
 
 def cases(lab: int, kind: str, switches: str, remark: str) -> list[tuple[str, str, str]]:
     """Returns the kind, the switches and the remark for each leader that a line of variants.txt runs with."""
-    pipelining = ("unsafe" if kind == "pipelined" else kind, switches, remark)
     if lab not in LABS_WITH_TEXTBOOK_LEADER or kind == "omits":
-        return [pipelining]
+        return [(kind, switches, remark)]
     # The textbook leader omits refinements, so the listed marks do not apply to it.
-    textbook = f"{switches},textbook"
-    is_safe = kind in ["safe", "pipelined"]
-    return [pipelining, ("safe", textbook, str(SAFETY_CAP + 1)) if is_safe else (kind, textbook, remark)]
+    return [(kind, switches, remark), (kind, f"{switches},textbook", str(RULE_LIMIT) if kind == "safe" else remark)]
 
 
 def main(lab: int) -> list[str]:

@@ -1,11 +1,11 @@
 #!/usr/bin/env bash
-# Checks that the tests catch the known bugs: every safety bug, and a twelfth of the others.
+# Checks that the tests catch the known bugs: all that cap or limit the mark, and a twelfth of the others.
 source .ci/common.sh
 
 # sample FOLDER: prints the IDs of the bugs to check.
 sample() {
   awk -v offset=$((CI_SAMPLE % 12)) '/^==== / { id = $2; sub(":", "", id); if (count++ % 12 == offset) print id }
-    /^category: safety/ { print id }' "$1"/*.bugs | sort -u
+    /^category: (safety|rule)/ { print id }' "$1"/*.bugs | sort -u
 }
 
 install_lab
