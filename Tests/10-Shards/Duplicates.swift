@@ -105,7 +105,7 @@ struct Duplicates {
       let expected = try original.send(request, toGroup: 1)
       let found = try cluster.send(request, toGroup: 1)
       try require(
-        found == expected, found.isRefusal ? .progress(.limits) : .safety(.stateMachineSafety),
+        found == expected, .convention(.stateMachineSafety),
         """
         One replica answered a write at the shard's size limit with "\(describe(expected))". Expected the same from \
         one that had restarted from a snapshot, but it answered "\(describe(found))".

@@ -61,7 +61,7 @@ struct Votes {
       let sendsPreVote = effects.contains { if case .send(.preVote, _) = $0 { true } else { false } }
       let startsElection = sendsPreVote || server.status.term > initialTerm
       try require(
-        startsElection == isEligible, isEligible ? .progress(.candidacy) : .convention(.candidacy),
+        startsElection == isEligible, .convention(.candidacy),
         """
         \(id)'s log contains the uncommitted configurations {S2, S3} and {S1, S2}. Expected it \
         \(isEligible ? "to start an" : "not to start an") election when its election timer expires, but it is \

@@ -408,7 +408,7 @@ struct Calls {
       """)
     try require(
       nextRequest?.call == .open && (nextRequest?.number ?? 0) > firstRequest.number,
-      nextRequest?.call == .open ? .convention(.sessions) : .progress(.sessions),
+      .convention(.sessions),
       """
       Expected the client to request a new session, with a new request number, after its session expired, but it \
       sent \(describe(nextRequest)).
@@ -469,7 +469,7 @@ struct Calls {
       let afterRefusal = client.receive(response(firstRequest.number, .refused("too long")), from: 1)
       try require(
         outcome(in: afterRefusal) == .refused("too long"),
-        outcome(in: afterRefusal) == nil ? .progress(.limits) : .convention(.limits),
+        .convention(.limits),
         """
         Expected the client to report a refusal with the reason \"too long\", but it reported \
         \(describe(outcome(in: afterRefusal))).
@@ -676,10 +676,8 @@ struct Calls {
     var client = Client(of: [1])
     let number = request(in: client.call([1]))?.request.number ?? 0
     _ = client.receive(response(number, .opened(7)), from: 1)
-    // A client that never tries another server is stranded once S1 is gone.
-    let isStranded = (1...30).allSatisfy { _ in request(in: fireRetryTimer(&client))?.server == 1 }
     try require(
-      client.members == [1, 2, 3], isStranded ? .progress(.routes) : .convention(.routes),
+      client.members == [1, 2, 3], .convention(.routes),
       """
       Expected the client to learn the members {S1, S2, S3} from a response, but its members are \
       \(client.members). Servers with no configuration entry in their logs report their initial members at index 0.
@@ -701,7 +699,7 @@ struct Calls {
       let servers = (1...60).compactMap { _ in request(in: fireRetryTimer(&client))?.server }
       try require(
         servers.prefix(5).sorted() == [2, 3, 4, 5, 6],
-        Set(servers).isSuperset(of: [2, 3, 4, 5, 6]) ? .convention(.routes) : .progress(.routes),
+        .convention(.routes),
         """
         Expected the client to try S2 through S6 after S1 timed out, but it tried \(Array(servers.prefix(5))). The \
         members were {S1, S2, S3}, then {S4, S5}, and finally {S6}, and no server responds.

@@ -178,7 +178,7 @@ struct OtherServices {
       let sessionResponses = server.commit(through: 1).responses
       try require(
         sessionResponses.map { $0.client } == [7] && sessionResponses[0].response.answer == .opened(1),
-        sessionResponses.isEmpty ? .progress(.callsComplete) : .convention(.callsComplete),
+        .convention(.callsComplete),
         """
         Expected the answer "session 1" for [C7] once index 1 was committed, but got \
         \(describe(sessionResponses.map { $0.response.answer })) for \(sessionResponses.map { $0.client }).
@@ -267,7 +267,7 @@ struct OtherServices {
         let answers = events[offset].deliver(&server).responses.map { $0.response.answer }
         try require(
           answers == [.opened(Index(number))],
-          answers.isEmpty ? .progress(.callsComplete) : .convention(.callsComplete),
+          .convention(.callsComplete),
           """
           Expected the answer \(describe(.opened(Index(number)))) when \(name) commits the request's entry, but got \
           \(describe(answers)).

@@ -121,7 +121,7 @@ struct Requests {
         // Without a list, a client is stranded once the servers that it knows have been replaced.
         try require(
           response?.members == [1, 2, 3],
-          response?.members.isEmpty == false ? .convention(.routes) : .progress(.routes),
+          .convention(.routes),
           "Expected response \(number) to list the members {S1, S2, S3}, but it lists \(response?.members ?? []).")
         try require(
           response?.membersIndex == 1, .convention(.routes),

@@ -62,7 +62,7 @@ struct EarlierLessons {
     let sendsOnTimeout = server.timerFired(.election).contains { if case .send = $0 { true } else { false } }
     try require(
       sendsOnTimeout && transferTarget.status.term > 1,
-      sendsOnTimeout ? .convention(.candidacy) : .progress(.candidacy),
+      .convention(.candidacy),
       """
       S3's log contains the uncommitted configurations {S2, S3} and {S1, S2}. Its removal is not committed, so it \
       may be the only server that can win. Expected it to react to both an election timeout and S2's TimeoutNow, but \

@@ -63,7 +63,7 @@ struct ForcedResets {
       let answer = try cluster.resetPeers(to: [survivor, otherSurvivor], at: survivor)
       try cluster.conventions.require(
         answer == .accepted && cluster.term(survivor) > term.next,
-        answer == .accepted ? .convention(.latestConfiguration) : .progress(.latestConfiguration),
+        .convention(.latestConfiguration),
         """
         After \(lostServers) were lost, resetPeers was called on \(survivor) in term \(term) to form a cluster with \
         \(otherSurvivor). Expected it to accept and advance two terms, one for the configuration and one for the \
@@ -96,10 +96,9 @@ struct ForcedResets {
 
       _ = server.resetPeers(to: [4, 5])
       let entry = server.persistent.entries.dropFirst().first
-      let reusesTerm = (entry?.term ?? 5) < 5
       try require(
         entry == Entry(term: 5, .configuration(voters([4, 5]))),
-        reusesTerm ? .safety(.latestConfiguration) : .convention(.latestConfiguration),
+        .convention(.latestConfiguration),
         """
         S4 is in term 4, and its log ends with the configuration \(configuration) from term 1. Expected resetPeers to \
         append {S4, S5} in term 5, but it appended \

@@ -68,10 +68,8 @@ struct Electors {
         case (_, .stopped): .roles
         default: .stability
         }
-      let mustBeArmed = expected != .none && expected != .stopped
-      let isMissing = mustBeArmed && (change == .none || change == .stopped)
       try require(
-        isAcceptable, isMissing ? .progress(rule) : .convention(rule),
+        isAcceptable, .convention(rule),
         "\(context). Expected the \(timer) timer to be \(expected), but it was \(change).",
         advice: "Check every place that arms or cancels the \(timer) timer.")
     }
@@ -122,9 +120,8 @@ struct Electors {
         )
 
         let receivers = effects.sent.map(\.receiver)
-        let includesAllVoters = receivers.contains(2) && receivers.contains(3)
         try require(
-          receivers.sorted() == [2, 3], includesAllVoters ? .convention(.cost) : .progress(.liveness),
+          receivers.sorted() == [2, 3], .convention(.cost),
           """
           Expected vote requests to [S2, S3] only, since S4 is a learner, but got requests to \
           \(receivers).
@@ -196,7 +193,7 @@ struct Electors {
       try expectTimers(effects, "The leader stepped down", election: armedForElection, heartbeat: .stopped)
       try require(
         elector.election.role == .follower(of: nil) && elector.term == 1,
-        elector.isLeader ? .progress(.roles) : .convention(.roles),
+        .convention(.roles),
         """
         The leader of term 1 stepped down. Expected it to be a follower with no known leader in term 1, but it is \
         \(elector.election.role) in term \(elector.term).

@@ -94,7 +94,7 @@ struct Rules {
       for term in tracked([5, 6] as [Term]) {
         election.start(in: fiveVoters)
         try require(
-          election.term == term, election.term < term ? .progress(.roles) : .convention(.roles),
+          election.term == term, .convention(.roles),
           "Expected S3 to be in term \(term) after starting an election, but it is in term \(election.term).",
           advice: "Check that each election increments the term by exactly one.")
         try require(

@@ -111,19 +111,14 @@ struct Contents {
 }
 
 /// Checks a component's reply to the request that `request` describes.
-///
-/// Unless `check` is given, a wrong reply is a failure to make progress. It breaks only a convention if the expected
-/// reply is "stale" or "rejected", or if a freeze returns the contents instead of "moved".
 func expect(_ reply: ShardReply, _ expected: ShardReply, _ request: String, _ check: Check? = nil) throws {
-  var isConvention = [.stale, .rejected].contains(expected)
-  if case (.moved, .contents) = (expected, reply) { isConvention = true }
   var check = check
   // After "conflict", a client would make its change a second time. Any other refusal only stalls a client.
   if let givenCheck = check, givenCheck.category == .safety, reply.isRefusal, reply != .conflict {
     check = Check.progress(givenCheck.property)
   }
   try require(
-    reply == expected, check ?? (isConvention ? .convention(.shardReplies) : .progress(.shardReplies)),
+    reply == expected, check ?? .convention(.shardReplies),
     "Expected the reply \"\(describe(expected))\" to \(request), but got \"\(describe(reply))\"."
       + reply.hiddenDifference(from: expected))
 }

@@ -30,7 +30,7 @@ struct Routers {
       for (routes, shard, expected) in cases {
         let ids = routes.possibleOwners(of: shard).map(\.id)
         try require(
-          ids == expected, Set(ids).isSuperset(of: expected) ? .convention(.cost) : .progress(.callsComplete),
+          ids == expected, .convention(.cost),
           """
           The current map is \(routes.maps.current), the pending one is \(routes.maps.pending?.description ?? "nil"), \
           and the last owners are \(routes.lastOwners.sorted { $0.key < $1.key }). Expected the groups \(expected) \

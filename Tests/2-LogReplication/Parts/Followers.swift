@@ -222,7 +222,7 @@ struct Followers {
       let request = leader.send(longerLog)
       try require(
         request?.entries.count == 2 && request?.previous == at(2, 5),
-        request == nil ? .progress(.replication) : .convention(.replication),
+        .convention(.replication),
         """
         A match should have freed a slot in the window, and three entries are waiting. Expected a request with two \
         entries after 2.5, but got \(request.map { "\($0)" } ?? "nil").

@@ -66,7 +66,7 @@ struct Leaderships {
       let sent = requests(in: effects)
       try require(
         sent.map(\.receiver) == [2, 3, 4, 5] && sent.allSatisfy { $0.request.entries.count == 3 },
-        ServerSet(sent.map(\.receiver)) == [2, 3, 4, 5] ? .convention(.replication) : .progress(.replication),
+        .convention(.replication),
         """
         Expected S1 to send three entries to each of S2, S3, S4 and S5, but it sent \
         \(sent.map { "\($0.request.entries.count) to \($0.receiver)" }).
@@ -135,7 +135,7 @@ struct Leaderships {
       let receivers = requests(in: effects).suffix(4).map(\.receiver)
       try require(
         receivers == [2, 3, 4, 5],
-        ServerSet(receivers) == [2, 3, 4, 5] ? .convention(.stability) : .progress(.stability),
+        .convention(.stability),
         "Expected heartbeats to [S2, S3, S4, S5], but got heartbeats to \(receivers).")
     }
   }
@@ -283,8 +283,7 @@ struct Leaderships {
         """)
       try require(
         replication.servers == [3, 6],
-        replication.servers.contains(3) && replication.servers.contains(6)
-          ? .convention(.followerProgress) : .progress(.followerProgress),
+        .convention(.followerProgress),
         "Expected the followers to be {S3, S6}, but got \(replication.servers).")
 
       // A reply to a request from before S6 became a follower must be ignored.

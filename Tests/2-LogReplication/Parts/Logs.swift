@@ -43,7 +43,7 @@ struct Logs {
       for (position, isContained) in tracked([(at(2, 4), true), (at(3, 6), true), (at(1, 4), false)]) {
         try require(
           compacted.contains(position) == isContained,
-          isContained ? .progress(.logMatching) : .convention(.logMatching),
+          .convention(.logMatching),
           """
           Expected contains(\(position)) to return \(isContained) for a log with base 2.4 and terms [2, 3], but it \
           returned \(!isContained).

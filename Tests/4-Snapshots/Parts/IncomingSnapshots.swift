@@ -13,7 +13,7 @@ struct IncomingSnapshots {
 
   private func expect(_ incoming: IncomingSnapshot, buffering bytes: Int, _ context: String) throws {
     try require(
-      incoming.count == bytes, incoming.count < bytes ? .progress(.installation) : .convention(.installation),
+      incoming.count == bytes, .convention(.installation),
       "\(context). Expected \(count(bytes, "byte")) to be buffered, but got \(incoming.count).")
   }
 

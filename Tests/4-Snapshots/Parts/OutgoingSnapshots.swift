@@ -52,9 +52,9 @@ struct OutgoingSnapshots {
     let end = min(total, start + max(1, size))
     let context = "A snapshot of \(count(total, "byte")) is sent with chunk size \(size)"
     let hasWrongBytes = !original.data[start...].starts(with: chunk.data)
-    let wrongLengthCheck: Check = chunk.data.isEmpty ? .progress(.installation) : .convention(.installation)
     try require(
-      chunk.data == Array(original.data[start..<end]), hasWrongBytes ? .safety(.installation) : wrongLengthCheck,
+      chunk.data == Array(original.data[start..<end]),
+      hasWrongBytes ? .safety(.installation) : .convention(.installation),
       """
       \(context). Expected the \(count(end - start, "byte")) at offset \(start), but the chunk contains \
       \(chunk.data.count == end - start ? "different bytes" : count(chunk.data.count, "byte")).
@@ -111,7 +111,7 @@ struct OutgoingSnapshots {
       let retransmissions = (1...90).filter { _ in transfer.heartbeatPassed() }
       let expected = [2, 4, 8, 16, 32, 48, 64, 80]
       try require(
-        retransmissions == expected, retransmissions.isEmpty ? .progress(.chunkPacing) : .convention(.chunkPacing),
+        retransmissions == expected, .convention(.chunkPacing),
         """
         The first chunk got no reply for 90 heartbeats. Expected retransmissions at heartbeats \(expected), but got \
         them at \(retransmissions).
@@ -150,7 +150,7 @@ struct OutgoingSnapshots {
         let isDue = transfer.acknowledged(bytes, by: 5)
         try require(
           isDue == sendsChunk && transfer.offset == offset,
-          sendsChunk && transfer.offset == chunkOffset ? .progress(.chunkPacing) : .convention(.chunkPacing),
+          .convention(.chunkPacing),
           """
           The follower reported \(count(bytes, "byte")) (\(reason)), \(count(chunkAge, "heartbeat")) after the chunk \
           at offset \(chunkOffset) was sent. Expected `acknowledged` to return \(sendsChunk) with offset \(offset), \

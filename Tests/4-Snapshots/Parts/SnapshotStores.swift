@@ -187,7 +187,7 @@ struct SnapshotStores {
           log.commitIndex.intValue > max(5, committed) ? .safety(.replication) : .convention(.replication),
           "\(context). Expected commit index \(max(5, committed)), but got \(log.commitIndex).")
         try require(
-          effects.list == expectedEffects, effects.list.isEmpty ? .progress(.replication) : .convention(.replication),
+          effects.list == expectedEffects, .convention(.replication),
           """
           \(context). Expected it to apply \(count(expectedEffects.count, "entry", "entries")) and do nothing else, \
           but got \

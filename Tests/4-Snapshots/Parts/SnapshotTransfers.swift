@@ -115,7 +115,7 @@ struct SnapshotTransfers {
   private func expectChunks(_ found: [String], _ expected: [String], _ context: String) throws {
     func list(_ chunks: [String]) -> String { chunks.isEmpty ? "none" : chunks.joined(separator: "; ") }
     try require(
-      found == expected, found.isEmpty ? .progress(.snapshotSending) : .convention(.snapshotSending),
+      found == expected, .convention(.snapshotSending),
       "\(context). Expected chunks: \(list(expected)). Actual chunks: \(list(found)).")
   }
 
@@ -358,7 +358,7 @@ struct SnapshotTransfers {
 
       let retransmissions = (1...8).filter { _ in !describeChunks(in: leader.sendHeartbeats()).isEmpty }
       try require(
-        retransmissions == [2, 4, 8], retransmissions.isEmpty ? .progress(.chunkPacing) : .convention(.chunkPacing),
+        retransmissions == [2, 4, 8], .convention(.chunkPacing),
         """
         A chunk got no reply for eight heartbeats. Expected retransmissions at heartbeats [2, 4, 8], but got them at \
         \(retransmissions).

@@ -17,7 +17,7 @@ struct CatchUps {
 
   private func expect(_ found: CatchUp.Verdict, _ expected: CatchUp.Verdict, _ context: String) throws {
     try require(
-      found == expected, expected == .ready ? .progress(.changesComplete) : .convention(.changesComplete),
+      found == expected, .convention(.changesComplete),
       "\(context). Expected the verdict \"\(describe(expected))\", but got \"\(describe(found))\".",
       advice: advice)
   }
@@ -76,7 +76,7 @@ struct CatchUps {
   ) throws {
     try require(
       found?.heartbeat == heartbeat && found?.verdict == .failed(servers),
-      found == nil ? .progress(.changesComplete) : .convention(.changesComplete),
+      .convention(.changesComplete),
       """
       \(context). Expected the verdict "\(servers) failed" at heartbeat \(heartbeat), but got: \
       \(found.map { "\(describe($0.verdict)) at heartbeat \($0.heartbeat)" } ?? "undecided").

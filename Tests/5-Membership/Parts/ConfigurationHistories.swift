@@ -135,7 +135,7 @@ struct ConfigurationHistories {
       for (committed, eligible) in tracked(cases) {
         let found = ServerSet(ServerSet(first: 6).filter { history.mayStartElection($0, committed: committed) })
         try require(
-          found == eligible, eligible.subtracting(found).isEmpty ? .convention(.candidacy) : .progress(.candidacy),
+          found == eligible, .convention(.candidacy),
           """
           The initial configuration is \(old). The log has C_old,new at index 3 and \(new) at index 5, and is \
           committed through index \(committed). Expected mayStartElection to be true for \(eligible), but it is true \

@@ -138,7 +138,7 @@ struct Leaderships {
     }
     try require(
       found == expected,
-      expected != nil && expected != .stepDown ? .progress(.changesComplete) : .convention(.changesComplete),
+      .convention(.changesComplete),
       "\(context). Expected the next step to be \"\(describe(expected))\", but got \"\(describe(found))\".")
   }
 
@@ -154,7 +154,7 @@ struct Leaderships {
       leadership.begin(.replace(with: [2, 4, 5]), history, log)
       try require(
         leadership.catchUp?.learners == [4, 5] && leadership.catchUp?.target == [2, 4, 5] && leadership.isAwaited,
-        leadership.catchUp?.target == [2, 4, 5] ? .convention(.changesComplete) : .progress(.changesComplete),
+        .convention(.changesComplete),
         """
         S1, the leader of \(old), started a change to {S2, S4, S5}. Expected `isAwaited` to be true and `catchUp` to \
         have the learners {S4, S5} and the target {S2, S4, S5}, but `isAwaited` is \(leadership.isAwaited) and \
@@ -169,7 +169,7 @@ struct Leaderships {
         }
         try require(
           catchUp?.verdict == expected,
-          expected == .ready ? .progress(.changesComplete) : .convention(.changesComplete),
+          .convention(.changesComplete),
           """
           When the change started, S1's log ended at index 3 and was committed through index 2. The new servers have \
           reached index \(matchIndex). Expected the verdict \(expected), but got \
@@ -367,10 +367,9 @@ struct Leaderships {
     _ leadership: Leadership, _ history: ConfigurationHistory, recipients expected: ServerSet, _ context: String
   ) throws {
     let found = leadership.recipients(history)
-    let needed = expected.filter { !history.removed.contains($0) }
     try require(
       found == expected,
-      needed.allSatisfy(found.contains) ? .convention(.changesComplete) : .progress(.changesComplete),
+      .convention(.changesComplete),
       "\(context). Expected the recipients to be \(expected), but got \(found).",
       advice: "Include the other members, the servers that are catching up and, for a while, the removed servers.")
   }

@@ -188,7 +188,7 @@ struct PreCandidacies {
         var candidacy = PreCandidacy()
         candidacy.observe(RequestVote(term: term, last: last), follower, last: at(3, 7))
         try require(
-          candidacy.isContested(follower) == expected, expected ? .progress(.preVote) : .convention(.preVote),
+          candidacy.isContested(follower) == expected, .convention(.preVote),
           """
           S1 is in term 3 with a log that ends at 3.7. It received a RequestVote for term \(term) from a candidate \
           whose log ends at \(last). Expected isContested to be \(expected), but it is \(!expected).

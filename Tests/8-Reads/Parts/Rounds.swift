@@ -135,7 +135,7 @@ struct Rounds {
           """)
 
         try require(
-          rounds.begin() == expected, expected ? .progress(.readIndex) : .convention(.readIndex),
+          rounds.begin() == expected, .convention(.readIndex),
           "Expected `begin` to return \(expected) for a waiting read when the previous round "
             + "\(expected ? "has ended" : "is still in progress"), but it returned \(!expected).")
       }

@@ -25,7 +25,7 @@ package func expectAnswer(_ actual: ChangeAnswer?, _ expected: ChangeAnswer, _ c
   let mustWait = expected == .refused(.tooEarly) || expected == .refused(.anotherChange)
   let rule: Property = mustWait && actual == .accepted ? .oneChange : .changesComplete
   try require(
-    actual == expected, expected == .accepted ? .progress(rule) : .convention(rule),
+    actual == expected, .convention(rule),
     "\(context). Expected the answer \"\(expected)\", but got \"\(actual?.description ?? "nothing")\".",
     advice: "Check which reasons for refusing a change apply in this state, and which one takes precedence.")
 }
