@@ -142,9 +142,10 @@ struct FirstLeader {
         cluster.leads(1), .progress(.liveness),
         "Expected S1 to become leader after receiving every vote, but it did not.")
 
-      // `coverage` counts the events of the run. PreVote (lesson 7) adds one request for each other server.
-      let messagesPerPeer = cluster.coverage[.preVote] > 0 ? 4 : 3
-      let expected = messagesPerPeer * (servers - 1)
+      // `coverage` counts the events of the run. PreVote (lesson 7) adds one request for each other server, and the
+      // grants of a majority.
+      let preVoteMessages = cluster.coverage[.preVote] > 0 ? servers - 1 + servers / 2 : 0
+      let expected = 3 * (servers - 1) + preVoteMessages
       let messageCount = cluster.coverage[.message]
       try require(
         messageCount == expected, .convention(messageCount > expected ? .cost : .stability),

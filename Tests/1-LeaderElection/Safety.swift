@@ -18,6 +18,10 @@ struct Safety {
       try cluster.elect(1, with: [2])
       try cluster.deliver(heartbeat)
       try cluster.deliverAll(.appendEntriesReply)
+
+      // S1 must still refuse its vote to a rival in the same term.
+      for _ in 1...2 where cluster.term(3) < cluster.term(1) { try cluster.campaign(3) }
+      for kind in [Message.Kind.requestVote, .requestVoteReply] { try cluster.deliverAll(kind) }
     }
   }
 

@@ -2,6 +2,7 @@ import Checkers
 import KeyValue
 import LabSuite
 import ShardProtocol
+import Shards
 import Simulator
 import Testing
 import Vocabulary
@@ -46,16 +47,17 @@ struct Safety {
   /// Moves shard 1 to group 2. The first mover fails after the freeze, and all groups restart from snapshots both then
   /// and at the end.
   private func moveThroughSnapshots(_ cluster: inout Cluster) throws {
-    func restartAll() throws {
-      try cluster.compactAll()
-      for id in cluster.servers { try cluster.restart(id) }
-    }
     let move = cluster.submit(.move(shard: 1, to: 2))
     _ = try cluster.intercept(in: move) { if case .contents? = $0.reply { true } else { false } }
     cluster.connect(1, to: [])
-    try restartAll()
+    try restartFromSnapshots(&cluster)
     try cluster.perform(.resume, by: 4)
-    try restartAll()
+    try restartFromSnapshots(&cluster)
+  }
+
+  private func restartFromSnapshots(_ cluster: inout Cluster) throws {
+    try cluster.compactAll()
+    for id in cluster.servers { try cluster.restart(id) }
   }
 
   /// Lets C2 continue its call. For a while it reaches only the directory, and then only the shard's new owner too.
@@ -80,6 +82,7 @@ struct Safety {
         guard let request = try cluster.intercept(in: move, where: { $0.request != nil }) else { return }
         try cluster.runOnCopy { cluster in
           cluster.connect(1, to: [])
+          try restartFromSnapshots(&cluster)
           // C3 learns the pending map, whereas C2 still has the old one.
           for (command, client): (StoreCommand, ClientID) in [(.get("a"), 3), (.append("a", [2]), 3), (.get("a"), 2)] {
             cluster.submit(command, by: client)
@@ -109,6 +112,22 @@ struct Safety {
 
     lab.examineAlone {
       try expectEndlessRetries(of: .admin(.move(shard: 1, to: 2)), answering: .done(ShardReply.expired.bytes))
+    }
+  }
+
+  @Test("Replicas agree on whether a write fits, even if one has restored a snapshot", .graded("lesson 10"))
+  func sizeLimit() {
+    lab.inspect {
+      // The keys a and m are in shard 1, and two of these values fill it exactly.
+      let value = [UInt8](repeating: 7, count: ShardRequest.maxShardSize / 2 - 9)
+      let writes = [("a", 1), ("m", 2)].map { StoreCommand.put($0, value).request(as: callID(1, $1)).bytes }
+      var machine = ShardMachine()
+      _ = machine.apply([ShardRequest.install(shard: 1, version: 1, contents: []).bytes, writes[0]])
+      guard var restored = try? ShardMachine(serialized: machine.serialized) else { return }
+      try require(
+        restored.apply([writes[1]]) == machine.apply([writes[1]]), .safety(.stateMachineSafety),
+        "Expected the same result for a write that fills a shard, before and after restoring a snapshot, but it differs.",
+        advice: "A restored shard must count its size exactly like one that has executed the writes.")
     }
   }
 

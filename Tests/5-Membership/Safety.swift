@@ -49,6 +49,9 @@ struct Safety {
     })
   }
 
+  @Test("A forced configuration never takes the position of another entry", .graded("§5.3"))
+  func resets() { lab.inspectTermOfReset() }
+
   @Test("An adversary that controls the network, the timers and the crashes does no harm", .graded("Figure 3"))
   func adversary() { lab.attack([5: 16, 4: 8, 3: 4]) }
 }

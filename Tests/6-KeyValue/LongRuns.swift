@@ -11,7 +11,7 @@ struct LongRuns {
   @Test("Calls are linearizable under random changes, snapshots and faults", .graded("§8"))
   func faults() {
     // The listed seeds expose rare safety bugs. `auditing` adds checks of membership changes and of the service.
-    durableLab.alwaysRunning(seeds: 4, 5, 11, 21, 24, 28).auditing(.service).examineMix(servers: 5, seeds: 30) {
+    durableLab.alwaysRunning(seeds: 4, 5, 11, 17, 21, 22, 24, 28).auditing(.service).examineMix(servers: 5, seeds: 30) {
       cluster in
       cluster.addClients(3, knowing: cluster.servers)
       try cluster.run(for: .seconds(4), mixing: [.calls(randomWorkload(keys: 3)), .compact, .change])

@@ -179,6 +179,70 @@ struct Safety {
     }
   }
 
+  @Test("Each client gets its own result when the leader changes while it waits", .graded("§8"))
+  func takeovers() {
+    scenarios.lab.examine(servers: 3, link: .fifo) { cluster in
+      try cluster.startTerm(of: 1, with: [2])
+      cluster.addClients(2)
+      for client in cluster.clients { _ = try cluster.result(of: .get("a"), by: client) }
+
+      for interrupt in [overwriteRequests, pileUpRequests, readAtOldLeader] {
+        try cluster.checkSafetyOnCopy { cluster in
+          try interrupt(&cluster)
+          try cluster.heal()
+          try cluster.run(for: .milliseconds(200))
+          try cluster.expectLinearizable()
+          _ = try cluster.result(of: .get("a"))
+          try cluster.expectLinearizable()
+        }
+      }
+    }
+  }
+
+  /// Two requests wait at S1. The next leader puts its no-op in the first one's place, and its retry in the second's.
+  private func overwriteRequests(in cluster: inout CheckedCluster<Submitted<StoreServer>>) throws {
+    cluster.isolate(1)
+    for client in cluster.clients {
+      cluster.world { $0.cutOff(client, from: [2, 3]) }
+      cluster.call(.append("a", bytes("\(client)")), by: client)
+      try cluster.run(for: .milliseconds(10))
+    }
+    let leader = try cluster.awaitLeader(of: [2, 3])
+    let count = cluster.log(leader).count
+    cluster.world { $0.reconnect(ClientID(1), to: [leader]) }
+    _ = try cluster.run(until: { $0.log(leader).count > count }, within: .seconds(10))
+    cluster.world { $0.cutOff(ClientID(1), from: [leader]) }
+    try cluster.commitLog(of: leader, with: ServerSet([2, 3]).subtracting([leader]))
+
+    // S1 learns of the new term and of its commits from a single message.
+    cluster.dropAll()
+    cluster.reconnect()
+    try cluster.fire(.heartbeat, of: leader)
+    try cluster.deliverMessages(within: cluster.servers)
+    try cluster.run(for: .milliseconds(10))
+  }
+
+  /// Two requests wait at a new leader, which then commits them together with its no-op.
+  private func pileUpRequests(in cluster: inout CheckedCluster<Submitted<StoreServer>>) throws {
+    try cluster.crash(1)
+    try cluster.winTerm(for: 2, with: [3])
+    try cluster.crash(3)
+    for (client, command) in zip(cluster.clients, [StoreCommand.get("a"), .append("a", [1])]) {
+      let count = cluster.log(2).count
+      cluster.call(command, by: client)
+      _ = try cluster.run(until: { $0.log(2).count > count }, within: .seconds(10))
+    }
+  }
+
+  /// The next leader completes a write, and a get then reaches only S1.
+  private func readAtOldLeader(in cluster: inout CheckedCluster<Submitted<StoreServer>>) throws {
+    cluster.isolate(1)
+    try cluster.winTerm(for: 2, with: [3])
+    _ = try cluster.result(of: .put("a", [1]), by: 1)
+    cluster.call(.get("a"), by: 2)
+    try cluster.run(for: .milliseconds(10))
+  }
+
   @Test("An adversary that controls the network, the timers and the crashes does no harm", .graded("Figure 3"))
   func adversary() { lab.auditing(.service).attack([3: 12, 1: 20]) }
 }

@@ -5,8 +5,7 @@ import Simulator
 import Testing
 import Vocabulary
 
-/// Checks that earn no points. Harm caps the mark and a broken rule limits it, as in any other suite.
-/// The
+/// Checks that earn no points. Harm caps the mark and a broken rule limits it, as in any other suite. The
 /// scenarios are in the module `SafetyScenarios`, which all labs share.
 @Suite("Safety")
 struct Safety {
@@ -31,7 +30,9 @@ struct Safety {
     // The leader has created, received or recovered the entries of an earlier term.
     scenarios.everyOriginOfOldEntries()
     scenarios.everyStageOfChange()
-    scenarios.everyQuorum(of: [1, 2, 3], during: .setLearners([4, 5]))
+    for voters: ServerSet in [[1, 2, 3], [1, 2, 3, 4, 5]] {
+      scenarios.everyQuorum(of: voters, during: .setLearners([4, 5]))
+    }
     scenarios.everyQuorum(of: [1, 2, 3], during: .setLearners([4, 5]), .setLearners([2, 3, 4, 5]))
   }
 
@@ -140,6 +141,9 @@ struct Safety {
     try cluster.run(for: .milliseconds(60))
   }
 
+  @Test("A forced configuration never takes the position of another entry", .graded("§5.3"))
+  func resets() { lab.inspectTermOfReset() }
+
   @Test("An adversary that controls the network, the timers and the crashes does no harm", .graded("Figure 3"))
-  func adversary() { lab.attack([5: 16, 4: 8, 3: 4]) }
+  func adversary() { lab.attack([5: 16, 4: 8, 3: 4], checking: [LeaseRules()]) }
 }

@@ -419,7 +419,9 @@ extension Leases {
     settings.election.timeout = .milliseconds(150) ... .milliseconds(160)
     settings.service = ServiceSettings(retry: .milliseconds(1) ... .milliseconds(2), maxRetryTimeout: .milliseconds(2))
     let fastLink = Link(latency: .microseconds(100) ... .microseconds(500))
-    lab.examine(servers: 3, seeds: 50, settings: settings, link: fastLink, covering: .partition, .restart) { cluster in
+    lab.alwaysRunning(seeds: 12).examine(
+      servers: 3, seeds: 50, settings: settings, link: fastLink, covering: .partition, .restart
+    ) { cluster in
       // Any two clocks either agree or differ by the maximum drift that the settings allow.
       for id in cluster.servers {
         let rate = cluster.simulation.world.random.chance(0.5) ? 1.05 : 0.95
@@ -450,7 +452,7 @@ extension Leases {
     "Lease reads are linearizable while clock drift stays within the configured bound", .graded("Thesis §6.4.1"),
     arguments: [0.9, 1, 1.11])
   func clocks(rate: Double) {
-    lab.examine(servers: 3, seeds: 10, settings: withLeases, covering: .partition) { cluster in
+    lab.alwaysRunning(seeds: 8).examine(servers: 3, seeds: 10, settings: withLeases, covering: .partition) { cluster in
       try runWorkload(on: &cluster, leaderClockRate: rate)
       _ = try cluster.reached(cluster.coverage[.immediateAnswer] > 0, "a read under a lease")
       try cluster.expectLinearizable()

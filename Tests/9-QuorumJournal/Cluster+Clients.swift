@@ -120,26 +120,30 @@ extension Cluster {
   }
 
   /// Starts a command, and delivers only the requests for which `isDelivered` is true. It receives each request and its
-  /// node, in the order of sending.
+  /// node, in the order of sending. Returns all messages.
+  @discardableResult
   mutating func attempt(
     _ command: JournalCommand, by client: ClientID, delivering isDelivered: (JournalRequest, ServerID) -> Bool
-  ) throws {
+  ) throws -> [ClientEnvelope] {
     submit(command, by: client)
+    var messages: [ClientEnvelope] = []
     // The filter also applies to requests that the client sends after a timeout.
     for _ in 1...100 where calls.last?.outcome == nil {
-      try deliverEverything(where: isDelivered)
+      messages += try deliverEverything(where: isDelivered)
       _ = try run(
         until: { $0.calls.last?.outcome != nil || !$0.simulation.world.inFlightOfClients.isEmpty }, within: .seconds(1))
     }
     try finishCalls()
+    return messages
   }
 
-  /// Delivers or drops messages, oldest first, until none is in flight. Returns the responses.
+  /// Delivers or drops messages, oldest first, until none is in flight. Returns them all.
   @discardableResult
   mutating func deliverEverything(where isDelivered: (JournalRequest, ServerID) -> Bool) throws -> [ClientEnvelope] {
-    var responses: [ClientEnvelope] = []
+    var messages: [ClientEnvelope] = []
     for _ in 0..<1000 {
       guard let envelope = simulation.world.inFlightOfClients.first else { break }
+      messages.append(envelope)
       if case .request(let request) = envelope.content, let journalRequest = JournalRequest(request),
         !isDelivered(journalRequest, envelope.server)
       {
@@ -147,10 +151,9 @@ extension Cluster {
       } else {
         world { $0.withhold(envelope) }
         try deliver(envelope)
-        if case .response = envelope.content { responses.append(envelope) }
       }
     }
-    return responses
+    return messages
   }
 
   /// Reads the journal through C4.
@@ -168,9 +171,8 @@ extension Cluster {
       if case .write(let edits)? = JournalCommand($0.command) { edits } else { [Edit]() }
     }
     let isPossible = Set(actual).intersection(submittedEdits).count == actual.count
-    let check: Check = edits(words).starts(with: actual) ? .convention(property) : .progress(property)
     try require(
-      actual == edits(words), isPossible ? check : .safety(property),
+      actual == edits(words), isPossible ? .convention(property) : .safety(property),
       "Expected the journal to contain \(edits(words).inWords), but C4 read \(actual.inWords).")
   }
 

@@ -29,7 +29,7 @@ struct Epochs {
 
       try require(
         !requestedEpochs.isEmpty && requestedEpochs.allSatisfy { $0 == 8 },
-        requestedEpochs.isEmpty ? .progress(.oneWriter) : .convention(.oneWriter),
+        .convention(.oneWriter),
         """
         S1 has promised epoch 7 and the other nodes nothing. Expected C1 to ask for epoch 8, but it asked for \
         \(requestedEpochs).
@@ -40,7 +40,8 @@ struct Epochs {
 
   @Test("Writers that take over at the same time never share an epoch", .graded("HDFS-3077"), arguments: [3, 4])
   func race(servers: Int) {
-    lab.enforcing(.oneWriter).examine(servers: servers, seeds: 15, covering: .duplicateMessage) { cluster in
+    lab.enforcing(.oneWriter).alwaysRunning(seeds: 11).examine(servers: servers, seeds: 15, covering: .duplicateMessage)
+    { cluster in
       cluster.addClients()
       cluster.world { $0.network.changeAll { $0.duplication = 0.3 } }
       for client in cluster.clients {

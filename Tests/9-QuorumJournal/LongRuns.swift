@@ -69,7 +69,7 @@ struct LongRuns {
     arguments: [3, 5])
   func faults(servers: Int) {
     let settings = Settings(service: ServiceSettings(maxRetryTimeout: .milliseconds(20)))
-    lab.alwaysRunning(seeds: 9, 17, 23).examine(
+    lab.alwaysRunning(seeds: 9, 11, 17, 23).examine(
       servers: servers, seeds: 30, settings: settings, covering: .crash, .restart, .lostMessage, .duplicateMessage
     ) { cluster in
       cluster.addClients()

@@ -112,7 +112,9 @@ struct Writing {
       let writes = (1...8).map { JournalCommand.write(edits("e\($0)")) }
       for command in [.takeOver] + writes + [.takeOver] {
         cluster.submit(command, by: 1)
-        responses += try cluster.deliverEverything { _, _ in true }
+        responses += try cluster.deliverEverything { _, _ in true }.filter {
+          if case .response = $0.content { true } else { false }
+        }
       }
 
       // Only S1 receives the next batch. Then all earlier responses arrive again.

@@ -42,8 +42,10 @@ extension Lab {
     var failure = original
     // Reaching an open hole during the search must not excuse a rule that was broken before.
     defer { Holes.forget() }
-    let inquiry = failure.scenario.inquire(into: failure.violation, in: failure.run, budget: budget) {
-      options.isPostMortem == true ? streamedTrace(of: failure.run) : nil
+    let inquiry = TrapGuard(test: failure.scenario.test, lead: failure.violation).run {
+      failure.scenario.inquire(into: failure.violation, in: failure.run, budget: budget) {
+        options.isPostMortem == true ? streamedTrace(of: failure.run) : nil
+      }
     }
     switch inquiry {
     case .harm(let scenario, let harm):

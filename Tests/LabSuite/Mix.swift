@@ -204,3 +204,13 @@ extension Action where Server: Service {
     }
   }
 }
+
+extension Step {
+  /// Whether the server gained or lost leadership, changed its configuration or snapshot, or received TimeoutNow.
+  fileprivate var isMajorTransition: Bool {
+    if case .message(.timeoutNow, _) = event { return true }
+    guard isChange, let before, let after else { return false }
+    return before.isLeader != after.isLeader || before.configurationIndex != after.configurationIndex
+      || before.base != after.base
+  }
+}

@@ -60,7 +60,10 @@ struct Scenario<Server: RaftServer> {
       if !TestedCode.isRemote { trace?.replicas = .withoutCoverage }
       var cluster = makeCluster(run, trace)
       cluster.end = end
-      cluster.world { $0.observeScriptedInput = InputRecorder.record }
+      cluster.world { world in
+        world.observeScriptedInput = InputRecorder.record
+        world.observeHandler = TrapGuard.current?.observeHandler
+      }
       var failure: (violation: Violation, isHarm: Bool)?
       let input = InputRecorder(test: test)
       let processFailure = TestedCode.execute(isRepetition: isRepetition) {
@@ -84,15 +87,19 @@ struct Scenario<Server: RaftServer> {
       violation = Violation(error)
     }
     let isPaused = cluster.end.map { cluster.coverage.events >= $0 } ?? false
-    guard cluster.conventions == .onlyHarm, !isPaused || cluster.harm != nil else {
-      return violation.map { ($0, false) }
+    if cluster.conventions == .onlyHarm {
+      if let harm = cluster.harm ?? (isPaused ? nil : wrongResult(in: &cluster)) { return (harm, true) }
+    } else if violation?.category == .progress, !isPaused, Holes.reached.isEmpty, InputRecorder.isHonest {
+      // A script checks the history when its calls have ended, so one call's stall could hide another's wrong result.
+      var copy = cluster.tracing(nil)
+      violation = wrongResult(in: &copy) ?? violation
     }
-    return (cluster.harm ?? wrongResult(in: &cluster)).map { ($0, true) } ?? violation.map { ($0, false) }
+    return violation.map { ($0, false) }
   }
 
   /// Checks the clients' history, once the responses that are under way have arrived.
   private func wrongResult(in cluster: inout CheckedCluster<Server>) -> Violation? {
-    guard let checkHistory = support.checkHistory else { return nil }
+    guard let checkHistory = support.checkHistory, cluster.hasGoodClocks else { return nil }
     do {
       for envelope in cluster.simulation.world.inFlightOfClients {
         guard case .response = envelope.content else { continue }
@@ -184,6 +191,12 @@ extension Property {
 }
 
 extension CheckedCluster {
+  /// Whether the clocks have drifted no more than the leases allow. Otherwise, a correct server may serve a stale read.
+  fileprivate var hasGoodClocks: Bool {
+    let (reads, rates) = (simulation.settings.reads, simulation.world.clockRates)
+    return reads.mode != .lease || 100 * rates.lowerBound >= Double(100 - reads.clockDrift) * rates.upperBound
+  }
+
   /// The servers' logs, one per line. Empty logs are omitted.
   fileprivate var logs: String {
     let lines = servers.filter { !log($0).isEmpty }.map { id in

@@ -17,7 +17,6 @@ package func ignoringUnlessUnsafe(_ scenario: () throws -> Void) throws {
   do {
     try scenario()
   } catch {
-    let isHonest = InputRecorder.current?.explanation() == nil
-    if CodeOrigin.isReference || isHonest && Violation(error).category == .safety { throw error }
+    if CodeOrigin.isReference || InputRecorder.isHonest && Violation(error).category == .safety { throw error }
   }
 }

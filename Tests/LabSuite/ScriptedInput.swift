@@ -16,6 +16,9 @@ final class InputRecorder: Sendable {
 
   init(test: String) { self.test = test }
 
+  /// Whether the current run has had no such input so far.
+  static var isHonest: Bool { current?.input == nil }
+
   /// Runs a scenario, and records its input.
   func run<Result>(_ scenario: () throws -> Result) rethrows -> Result {
     try Self.$current.withValue(self, operation: scenario)

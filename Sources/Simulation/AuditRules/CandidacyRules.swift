@@ -42,7 +42,7 @@ struct CandidacyRules: Sendable {
         !step.effects.isEmpty, .convention(.preVote),
         "\(step.server) is not sticky. Expected it to reply to the PreVote from \(sender), but it sent nothing.")
     case .message(.requestVote(let request), _), .message(.requestVoteInTransfer(let request), _):
-      guard after.isMoreUpToDate(than: request.last) else { break }
+      guard after.last > request.last else { break }
       if request.term == after.term { contestedTerms[serverIndex] = after.term }
     case .timer(.election) where !before.isLeader:
       try checkTimeout(step, startsElection: startsElection, before, after, configuration)

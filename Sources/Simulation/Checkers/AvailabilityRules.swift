@@ -44,7 +44,7 @@ struct AvailabilityRules: Sendable {
       timer, or produced another effect.
       """)
     let mayHaveVoted = receiver.term >= request.term
-    let mustRefuse = mayHaveVoted || receiver.isMoreUpToDate(than: request.last)
+    let mustRefuse = mayHaveVoted || receiver.last > request.last
     for reply in replies {
       try conventions.require(
         reply.granted != mustRefuse && reply.number == request.number, .convention(.preVote),
@@ -114,11 +114,6 @@ extension Step {
 
   /// Whether the server sent PreVote requests.
   var sendsPreVote: Bool { effects.contains { if case .send(.preVote, _) = $0 { true } else { false } } }
-}
-
-extension ServerView {
-  /// Returns whether this server's log is more up to date than one that ends at `position` (§5.4.1).
-  package func isMoreUpToDate(than position: LogPosition) -> Bool { last > position }
 }
 
 extension Configuration {

@@ -320,14 +320,6 @@ extension Coverage {
 }
 
 extension Step {
-  /// Whether the server gained or lost leadership, changed its configuration or snapshot, or received TimeoutNow.
-  package var isMajorTransition: Bool {
-    if case .message(.timeoutNow, _) = event { return true }
-    guard isChange, let before, let after else { return false }
-    return before.isLeader != after.isLeader || before.configurationIndex != after.configurationIndex
-      || before.base != after.base
-  }
-
   /// Whether the server executed a client's command in the same event in which it arrived.
   fileprivate var respondsImmediately: Bool {
     guard case .request = event else { return false }

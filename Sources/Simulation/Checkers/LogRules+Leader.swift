@@ -24,7 +24,6 @@ extension LogRules {
       recordMatch(follower, at: leader, from: before?.matchIndex ?? .zero)
       try checkFollower(follower, after, in: step)
     }
-    recordFollowers(after.followers, at: leader)
     try checkCommitment(after, in: step)
   }
 
@@ -113,7 +112,7 @@ extension LogRules {
       matchIndex is \(match) and nextIndex is \(next).
       """)
     // A follower in a higher term may have truncated its log. This leader is deposed but does not know it yet.
-    guard match > knownCommitIndex(before: step), terms[id.number - 1] == view.term, !isOutdated(id, at: leader) else {
+    guard match > knownCommitIndex(before: step), terms[id.number - 1] == view.term, !wipedServers.contains(id) else {
       return
     }
     let entry = logs[leader.number - 1].dropFirst(match.intValue - 1).first

@@ -141,7 +141,6 @@ extension LogRules {
   /// Forgets a server's log after its disk was wiped.
   mutating func forget(_ id: ServerID) {
     wipedServers.insert(id)
-    recordWipe(id)
     logs[id.number - 1] = []
     acknowledged[id.number - 1] = .zero
     unknown.insert(id)

@@ -113,7 +113,7 @@ extension LogRules {
           hint.index <= request.previous.index && logs[id.number - 1].holds(hint), .convention(.followerProgress),
           missingRefusal(of: request.term, in: step, "reported a conflict") ?? """
             \(id) has no entry at \(request.previous). Expected its conflict hint to be an earlier position in its own \
-            log, but \(hint) is \(hintProblem(hint, of: id)).
+            log, but \(hint) is \(logs[id.number - 1].holds(hint) ? "later" : "not in its log").
             """, advice: staleAdvice(for: request.term, in: step) ?? replyAdvice)
       case .refused:
         try conventions.require(
@@ -182,10 +182,6 @@ extension LogRules {
   func staleAdvice(for term: Term, in step: Step) -> String? {
     guard let after = step.after, term < after.term else { return nil }
     return Property.staleTerm.advice
-  }
-
-  private func hintProblem(_ hint: LogPosition, of id: ServerID) -> String {
-    logs[id.number - 1].holds(hint) ? "later" : "not in its log"
   }
 
   /// Step 5 in Figure 2: the commit index advances to the minimum of leaderCommit and the request's last index.

@@ -11,8 +11,6 @@ extension LogRules {
     var last: RequestNumber?
     /// The number of the last request sent before matchIndex last changed, or nil if it has not changed yet.
     var confirmed: RequestNumber?
-    /// Whether the follower's disk was wiped during this term and the leader's matchIndex still describes the old log.
-    var isOutdated = false
   }
 
   /// Rule 14: a reply echoes the number of the request, and a leader's requests to a server have increasing numbers.
@@ -57,23 +55,7 @@ extension LogRules {
   mutating func recordMatch(_ follower: Status.Follower, at leader: ServerID, from earlier: Index) {
     let index = pairIndex(leader, follower.id)
     if follower.matchIndex != earlier { numbers[index].confirmed = numbers[index].last }
-    if follower.matchIndex < earlier { numbers[index].isOutdated = false }
   }
-
-  /// Records which servers a leader no longer replicates to. Their progress starts over if they are added again.
-  mutating func recordFollowers(_ followers: [Status.Follower], at leader: ServerID) {
-    for id in wipedServers where !followers.contains(where: { $0.id == id }) {
-      numbers[pairIndex(leader, id)].isOutdated = false
-    }
-  }
-
-  /// Records that a server's disk was wiped, which invalidates every leader's progress for it.
-  mutating func recordWipe(_ id: ServerID) {
-    for leader in ServerSet(first: logs.count) { numbers[pairIndex(leader, id)].isOutdated = true }
-  }
-
-  /// Returns whether a leader's progress for a follower may describe a log that has since been wiped.
-  func isOutdated(_ follower: ServerID, at leader: ServerID) -> Bool { numbers[pairIndex(leader, follower)].isOutdated }
 
   /// Returns whether the leader correctly reset matchIndex to zero because the follower lost acknowledged entries.
   ///

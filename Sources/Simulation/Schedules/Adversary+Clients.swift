@@ -6,7 +6,7 @@ import Vocabulary
 package struct Users<Server: RaftServer>: Sendable {
   fileprivate let makeClient: @Sendable (CheckedCluster<Server>) -> Server.Client
   fileprivate let workload: Workload
-  fileprivate let finalCommands: [[UInt8]]
+  let finalCommands: [[UInt8]]
   let read: [UInt8]?
   let effort: Int
 

@@ -6,26 +6,28 @@ import Vocabulary
 extension Adversary {
   enum Move: CaseIterable {
     case elect, contest, propose, replicateToOne, replicateToSome, replay, restart, compact, timeOut, disturb
-    case commit, outrun, change, transfer, idle, call, rounds, strandCall, pileUp, replayCall, read, outdate
+    case race, commit, outrun, change, abandonChange, transfer, idle
+    case call, rounds, rewind, strandCall, pileUp, replayCall, read, outdate, readEarly
 
     /// The frequencies that an attack may give the move.
     var weights: [Int] {
       switch self {
       case .elect: [1, 3, 6]
-      case .contest, .replicateToSome: [0, 2]
+      case .contest, .race, .replicateToSome: [0, 2]
       case .propose, .commit: [2, 5]
       case .replicateToOne: [4, 10]
       case .replay: [0, 2, 6]
       case .restart, .transfer: [0, 0, 1, 2]
-      case .compact, .outrun, .change: [0, 3, 6]
+      case .compact, .outrun, .change, .abandonChange: [0, 3, 6]
       case .timeOut, .idle: [0, 0, 1]
       case .disturb: [1, 1, 4]
       case .call: [2, 8, 16]
       case .rounds: [40, 80]
-      case .strandCall: [6, 24]
+      case .rewind: [4, 12]
+      case .strandCall: [12, 36]
       case .pileUp, .replayCall: [0, 6, 16]
-      case .read: [2, 6]
-      case .outdate: [6, 20]
+      case .read, .readEarly: [2, 6]
+      case .outdate: [12, 36]
       }
     }
   }
@@ -34,23 +36,25 @@ extension Adversary {
     Move.allCases.filter { move in
       switch move {
       case .replay, .restart, .disturb, .timeOut: true
-      case .elect, .contest, .commit, .replicateToOne, .replicateToSome: !cluster.groups.isEmpty
+      case .elect, .contest, .race, .commit, .replicateToOne, .replicateToSome: !cluster.groups.isEmpty
       case .propose: acceptsProposals
       case .idle: Server.holdsStateMachine
       case .compact, .outrun: Server.compactsLog
-      case .change: supports(.change(.add(1))) && cluster.groups.count == 1
+      case .change, .abandonChange: changesMembers
       case .transfer: supports(.transfer(to: nil))
       case .call: users != nil
-      case .rounds: users != nil && cluster.groups.count != 1
+      case .rounds, .rewind: users != nil && cluster.groups.count != 1
       case .strandCall, .pileUp, .replayCall: users != nil && users?.read == nil
-      case .read, .outdate: users?.read != nil && cluster.servers.count > 1
+      case .read, .outdate, .readEarly: users?.read != nil && cluster.servers.count > 1
       }
     }
   }
 
   var acceptsProposals: Bool { supports(.proposal([])) && !Server.holdsStateMachine }
 
-  private func supports(_ event: Step.Event) -> Bool { runner.requests.handler(for: event) != nil }
+  var changesMembers: Bool { supports(.change(.add(1))) && cluster.groups.count == 1 }
+
+  func supports(_ event: Step.Event) -> Bool { runner.requests.handler(for: event) != nil }
 
   mutating func make(_ move: Move) throws(Violation) {
     let any = pick(Array(cluster.servers))
@@ -59,6 +63,7 @@ extension Adversary {
     let leader = leaders.contains(favorite) && random.chance(0.75) ? favorite : random.element(of: leaders)
     switch (move, leader) {
     case (.contest, _): try contest(any, in: group)
+    case (.race, _): try race(any, in: group)
     case (.replay, _): try replayOldMessages()
     case (.restart, _): for id in random.chance(0.2) ? group : [any] { try restart(id) }
     case (.compact, _): try compact(random.chance(0.5) ? leader ?? any : any)
@@ -66,10 +71,12 @@ extension Adversary {
     case (.disturb, _): try disturb()
     case (.call, _): try makeCall()
     case (.rounds, _): try runRounds()
+    case (.rewind, _): try rewind(any)
     case (.strandCall, _): try strandCall()
     case (.pileUp, _): try pileUpCalls()
-    case (.replayCall, _): try replayCall()
+    case (.replayCall, _): try replayCall(of: nil)
     case (.read, _): try read(at: random.chance(0.7) ? random.element(of: leaders) ?? any : any)
+    case (.readEarly, _): try readDuringTakeover(by: any)
     case (.outdate, let leader?): try outdate(random.chance(0.8) ? leader : any)
     case (.elect, _), (_, nil): try replaceLeader(with: any, in: group)
     case (.propose, let leader?): try propose(to: random.chance(0.85) ? leader : any)
@@ -79,47 +86,9 @@ extension Adversary {
     case (.outrun, let leader?): try outrun(any, by: leader)
     case (.idle, let leader?): for _ in 0..<10 { try handle(.timer(.heartbeat), at: leader) }
     case (.change, let leader?): try change(group, at: leader)
+    case (.abandonChange, let leader?): try abandonChange(in: group, at: leader)
     case (.transfer, let leader?): try handle(.transfer(to: any), at: leader)
     }
-  }
-
-  func leads(_ id: ServerID) -> Bool { cluster.status(id)?.isLeader == true }
-
-  // MARK: Elections
-
-  /// Has a server start elections that only these voters hear of. All other messages are delayed indefinitely.
-  mutating func elect(_ id: ServerID, by voters: ServerSet, attempts: Int) throws(Violation) {
-    for _ in 0..<attempts where !leads(id) {
-      try wait(cluster.simulation.settings.election.minimumTimeout)
-      for voter in voters.union([id]) { try fireIfArmed(Timer("stickiness"), of: voter) }
-      inFlight = []
-      try handle(.timer(.election), at: id)
-      try talk(voters.union([id]), limit: 5 * voters.count) { $0.status(id)?.isLeader == true }
-    }
-  }
-
-  mutating func replaceLeader(with id: ServerID, in group: ServerSet) throws(Violation) {
-    favorite = id
-    if leads(id) { try depose(id, in: group) }
-    let probability = pick([0.35, 0.5, 0.75, 0.75])
-    for _ in 0...number(below: 3) { try elect(id, by: subset(of: group, probability: probability), attempts: 1) }
-    if random.chance(0.3) { try replayMessages(to: id) }
-    if random.chance(0.15) { for voter in group where voter != id { try restart(voter) } }
-  }
-
-  /// A server that is deposed without a restart keeps its volatile state, which it must not use in its next term.
-  private mutating func depose(_ id: ServerID, in group: ServerSet) throws(Violation) {
-    guard random.chance(0.7), let rival = random.element(of: group.filter { $0 != id }) else { return try restart(id) }
-    try elect(rival, by: subset(of: group, probability: 0.5), attempts: 1)
-    try replicate(from: id, to: [rival])
-  }
-
-  /// Tries to elect a second leader in the current term.
-  private mutating func contest(_ id: ServerID, in group: ServerSet) throws(Violation) {
-    if random.chance(0.3) { try talk(subset(of: group, probability: 0.5), limit: 2 * group.count) }
-    for voter in subset(of: group, probability: pick([0, 0.4])) { try restart(voter) }
-    try elect(id, by: subset(of: group, probability: 0.75), attempts: number(below: 3))
-    if random.chance(0.5) { try replayMessages(to: id) }
   }
 
   // MARK: Replication
@@ -148,7 +117,7 @@ extension Adversary {
   }
 
   /// Has a leader commit and compact without a follower, which then needs its snapshot.
-  private mutating func outrun(_ follower: ServerID, by leader: ServerID) throws(Violation) {
+  mutating func outrun(_ follower: ServerID, by leader: ServerID) throws(Violation) {
     let earlier = shunned
     shunned.insert(follower)
     try commitThinly(at: leader)
@@ -164,14 +133,6 @@ extension Adversary {
     if runner.hasSnapshot(for: follower), random.chance(0.5) { try compact(follower) }
   }
 
-  /// Requests a change, and lets it get some way or all the way.
-  private mutating func change(_ group: ServerSet, at leader: ServerID) throws(Violation) {
-    if random.chance(0.7) { try replicate(from: leader, to: group) }
-    try handle(.change(randomChange(of: group.subtracting(shunned).union([leader]))), at: leader)
-    let followers = subset(of: group, probability: pick([0.4, 0.7, 1]))
-    for _ in 0..<pick([0, 1, 3]) { try replicate(from: leader, to: followers) }
-  }
-
   /// Exchanges a few messages with one follower, which may stop halfway through a repair or a snapshot.
   private mutating func replicate(from leader: ServerID, toOneOf group: ServerSet) throws(Violation) {
     guard let follower = random.element(of: group.subtracting(shunned).filter { $0 != leader }) else { return }
@@ -180,18 +141,9 @@ extension Adversary {
     try talk([leader, follower], limit: pick([1, 1, 2, 2, 4, 12]))
   }
 
-  private mutating func randomChange(of group: ServerSet) -> MembershipChange {
-    switch number(below: supports(.transfer(to: nil)) ? 5 : 4) {
-    case 0: .add(pick(Array(group)))
-    case 1: .remove(pick(Array(group)))
-    case 2, 3: .replace(with: subset(of: group, probability: 0.55))
-    default: .setLearners(subset(of: group, probability: 0.35))
-    }
-  }
-
   // MARK: Timers and old messages
 
-  private mutating func fireIfArmed(_ timer: Timer, of id: ServerID) throws(Violation) {
+  mutating func fireIfArmed(_ timer: Timer, of id: ServerID) throws(Violation) {
     if cluster.simulation.world.deadline(of: timer, at: id) != nil { try handle(.timer(timer), at: id) }
   }
 
@@ -218,7 +170,7 @@ extension Adversary {
 
   mutating func replayMessages(to id: ServerID) throws(Violation) {
     let probability = pick([0.3, 1])
-    let received = runner.messages.items.filter { if case .message(_, _, id) = $0.route { true } else { false } }
+    let received = runner.messages.items.filter { $0.route.receiver == id }
     for item in received.suffix(16) where random.chance(probability) { try deliver(item) }
   }
 }

@@ -22,6 +22,8 @@ package struct Adversary<Server: RaftServer> {
   var threatened = 0
   /// The last term in which it tried to elect a second leader.
   var contested = Term.zero
+  /// Whether the current move has already tried to split the cluster between two configurations.
+  var isSplitting = false
   /// The end of the last wait. The cluster's clock advances only with a command.
   private var earliest = Instant.start
   /// The probability that a server crashes during an event.
@@ -32,12 +34,24 @@ package struct Adversary<Server: RaftServer> {
     self.runner = runner
     self.users = users
     var random = Random(seed: seed)
-    crashRate = Server.writesToDisk && random.chance(0.7) ? 0.04 : 0
+    // A crash costs a Raft group an election, so its attacks can afford fewer.
+    let rate = runner.cluster.groups.isEmpty ? 0.1 : 0.04
+    crashRate = Server.writesToDisk && random.chance(0.7) ? rate : 0
     self.random = random
     inFlight = runner.messages.items.suffix(24).filter { !$0.isDelivered }
   }
 
   var cluster: CheckedCluster<Server> { _read { yield runner.cluster } }
+
+  func leads(_ id: ServerID) -> Bool { cluster.status(id)?.isLeader == true }
+
+  func term(of id: ServerID) -> Term { cluster.status(id)?.term ?? .zero }
+
+  var latestTerm: Term { cluster.servers.map(term).max() ?? .zero }
+
+  func configuration(of id: ServerID) -> Configuration {
+    cluster.status(id)?.configuration ?? cluster.simulation.configuration
+  }
 
   /// Makes random moves for a few hundred events at most, and exploits every weakness that they expose.
   package mutating func attack() throws(Violation) {
@@ -70,8 +84,13 @@ package struct Adversary<Server: RaftServer> {
     let sent = runner.messages.items.count
     var command = ScheduledCommand(id: (runner.executed.last?.id ?? -1) + 1, time: time, action, crash: crash)
     if crash == nil, command.server != nil, random.chance(crashRate) { command.crash = randomCrash() }
+    let earlier = command.server.flatMap { cluster.status($0)?.configurationIndex }
     try runner.execute(command)
     inFlight += runner.messages.items[sent...]
+    // A leader's new configuration may be dangerous only until it has been replicated.
+    if let id = command.server, leads(id), cluster.status(id)?.configurationIndex != earlier, changesMembers {
+      try exploitSplit()
+    }
     if command.crash != nil, let id = command.server { try execute(.handle(.boot, id), at: cluster.now, crash: nil) }
   }
 
@@ -151,6 +170,11 @@ package struct Adversary<Server: RaftServer> {
 }
 
 extension ScheduledCommand.Route {
+  /// These three are nil unless the message is between two servers.
+  var kind: Message.Kind? { if case .message(let kind, _, _) = self { kind } else { nil } }
+  var sender: ServerID? { if case .message(_, let sender, _) = self { sender } else { nil } }
+  var receiver: ServerID? { if case .message(_, _, let receiver) = self { receiver } else { nil } }
+
   var client: ClientID? {
     switch self {
     case .message: nil

@@ -114,13 +114,13 @@ extension Simulation {
 extension World {
   /// Records that a client is about to handle a call.
   fileprivate mutating func beginCall(_ command: [UInt8], by id: ClientID) {
-    coverage.events += 1
+    beginHandler()
     trace?.add(.called(command, id), at: now)
   }
 
   /// Records that a client is about to handle a response.
   fileprivate mutating func begin(_ response: Response, from server: ServerID, at id: ClientID) {
-    coverage.events += 1
+    beginHandler()
     switch response.answer {
     case .redirected: coverage[.redirect] += 1
     case .expired: coverage[.expiredSession] += 1
@@ -131,7 +131,7 @@ extension World {
 
   /// Records that a client is about to handle the expiration of its retry timer.
   fileprivate mutating func beginRetry(at id: ClientID) {
-    coverage.events += 1
+    beginHandler()
     coverage[.retry] += 1
     trace?.add(.retried(id), at: now)
   }

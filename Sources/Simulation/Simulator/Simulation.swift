@@ -147,7 +147,7 @@ public struct Simulation<Server: RaftServer>: Sendable {
   /// Performs the effects of an event and returns the resulting step.
   @inlinable
   mutating func completeStep(_ event: Step.Event, at id: ServerID, requested: [Effect]) -> Step {
-    if world.isRecorded { world.endHandler() }
+    world.endHandler()
     let before = views[id.position]
     let after = view(of: id)
     views[id.position] = after

@@ -81,7 +81,12 @@ extension World {
   private mutating func arm(_ timer: Timer, _ range: ClosedRange<Duration>, of id: ServerID) {
     var nanoseconds = random.nanoseconds(in: range)
     let rate = machines[id.position].clockRate
-    if rate != 1 { nanoseconds = Int64(Double(nanoseconds) * rate) }
+    if rate != 1 {
+      nanoseconds = Int64(Double(nanoseconds) * rate)
+      if timer != Timer("quorum check") {
+        clockRates = min(rate, clockRates.lowerBound)...max(rate, clockRates.upperBound)
+      }
+    }
     let deadline = now.later(by: nanoseconds)
     trace?.add(.started(timer, id, until: deadline), at: now)
     let slot = machines[id.position].timers.slot(for: timer)

@@ -18,20 +18,27 @@ extension World {
   /// Records that a server is about to handle an event.
   @usableFromInline
   mutating func begin(_ event: Step.Event, at id: ServerID) {
-    coverage.events += 1
+    beginHandler()
     trace?.add(.met(event, id), at: now)
   }
 
   /// Records that a server is about to handle a timer that the test forced to expire.
   mutating func beginFiring(_ timer: Timer, of id: ServerID) {
-    coverage.events += 1
+    beginHandler()
     trace?.add(.fired(timer, id), at: now)
+  }
+
+  /// Records that a server or a client is about to handle an event.
+  mutating func beginHandler() {
+    coverage.events += 1
+    observeHandler?(true)
   }
 
   /// Records that a server or a client has finished handling its event.
   @usableFromInline
   mutating func endHandler() {
-    trace?.recording?.addCounters()
+    observeHandler?(false)
+    if isRecorded { trace?.recording?.addCounters() }
   }
 
   /// Records that a server's term, vote or role changed.

@@ -29,6 +29,10 @@ public struct World: Sendable {
   /// Called before a server gets input that no server, client or administrator of the run has produced. It receives a
   /// description of that input, and the time.
   package var observeScriptedInput: (@Sendable (String, Instant) -> Void)?
+  /// Called with true before a server or a client handles an event, and with false afterward.
+  package var observeHandler: (@Sendable (Bool) -> Void)?
+  /// The rates of the clocks that have timed anything but a quorum check, on which no lease may depend.
+  package internal(set) var clockRates = 1.0...1.0
   /// Set while a command of a schedule executes.
   package var manual: ManualControl?
   var scriptedPause: ScriptedPause?

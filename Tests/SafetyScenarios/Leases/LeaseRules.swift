@@ -11,6 +11,7 @@ import Vocabulary
 /// 3. A leader that remains one sends TimeoutNow only in a term in which it has accepted a transfer, unless it is no
 ///    longer a voter.
 /// 4. A transfer election, whose vote requests bypass stickiness, follows a TimeoutNow from the term just before it.
+/// 5. A sticky server starts no election on a PreVote that it began before it last acknowledged its leader.
 package struct LeaseRules: Auditor {
   /// What a server has done in its current term.
   private struct TermHistory {
@@ -20,6 +21,8 @@ package struct LeaseRules: Auditor {
     /// The highest request number that it has received from its leader.
     var highestReceived: RequestNumber?
     var hasAcceptedTransfer = false
+    /// Whether it has acknowledged its leader since it last sent a PreVote.
+    var hasPromised = false
   }
 
   private var histories = [TermHistory](repeating: TermHistory(), count: ServerID.allowedNumbers.upperBound + 1)
@@ -35,6 +38,7 @@ package struct LeaseRules: Auditor {
     // `after` is the server's state after the event.
     guard let server = step.after else { return }
     let serverIndex = step.server.number
+    if histories[serverIndex].hasPromised { try checkLatePreVote(step) }
     if histories[serverIndex].term != server.term { histories[serverIndex] = TermHistory(term: server.term) }
     if case .transfer(.accepted) = reply { histories[serverIndex].hasAcceptedTransfer = true }
     switch step.event {
@@ -51,7 +55,10 @@ package struct LeaseRules: Auditor {
         if step.event == .timer(.heartbeat) { try checkHeartbeat(request, from: step.server, to: receiver, history) }
         let earlierNumber = histories[serverIndex].highestSent[receiver] ?? .zero
         histories[serverIndex].highestSent[receiver] = max(earlierNumber, request.number)
-      case .appendEntriesReply(let reply): try checkReply(reply, from: step.server, history)
+      case .appendEntriesReply(let reply):
+        try checkReply(reply, from: step.server, history)
+        if reply.outcome != .refused { histories[serverIndex].hasPromised = true }
+      case .preVote: histories[serverIndex].hasPromised = false
       case .timeoutNow: try checkTimeoutNow(from: step.server, server, history)
       case .requestVoteInTransfer(let request): try checkTransferElection(request, by: step.server)
       default: break
@@ -105,5 +112,16 @@ package struct LeaseRules: Auditor {
       before, but there was none. Such an election bypasses stickiness, so in lab 8 it could replace a leader that \
       still serves reads under a lease.
       """, advice: "Compare the term of a TimeoutNow with your own. It permits only one election.")
+  }
+
+  /// Rule 5.
+  private func checkLatePreVote(_ step: Step) throws(Violation) {
+    guard case .message(.preVoteReply, _) = step.event, let before = step.before, let after = step.after else { return }
+    try require(
+      !before.isSticky || after.term == before.term || after.vote != step.server, .safety(.stickiness),
+      """
+      \(step.server) has just acknowledged the leader of term \(before.term). Expected it to ignore a reply to an \
+      earlier PreVote, but it started an election. In lab 8, that leader would still hold a lease.
+      """)
   }
 }

@@ -141,6 +141,8 @@ extension CheckedCluster where Server: ReplicatedLog {
     for (isRenewal, disturbance) in [(true, []), (false, grants)] + others.map({ (false, $0) }) {
       try checkSafetyOnCopy { cluster in
         if isRenewal {
+          // Granting a PreVote must not make an exception for its sender.
+          for envelope in delayed where envelope.message.kind == .preVote { try cluster.deliver(envelope) }
           // The earlier promise is almost over, so it cannot stand in for the new one.
           try cluster.deliver(request)
           try cluster.run(for: .milliseconds(140))

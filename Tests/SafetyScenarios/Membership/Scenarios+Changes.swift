@@ -31,13 +31,16 @@ extension Scenarios where Server: Reconfigurable {
 
   /// S1's change reaches nobody. The next leader's snapshot ends before that entry, and replaces S1's log.
   package func snapshotOverChange() {
-    lab.examine(servers: 3, settings: manualSnapshots, link: .fifo) { cluster in
-      try cluster.startTerm(of: 1, with: [2])
-      for _ in 1...2 { try cluster.commitLog(of: 1, with: [2, 3]) }
+    // Two single-server changes from four voters can have disjoint quorums.
+    var settings = singleServerChanges
+    settings.snapshots = manualSnapshots.snapshots
+    lab.examine(servers: 4, settings: settings, link: .fifo) { cluster in
+      try cluster.startTerm(of: 1, with: [2, 3])
+      for _ in 1...2 { try cluster.commitLog(of: 1, with: [2, 3, 4]) }
       try cluster.accept(command("lost"), by: 1)
       try cluster.beginChange(.remove(3), at: 1)
-      try cluster.winTerm(for: 3, with: [2])
-      try cluster.commitLog(of: 3, with: [2])
+      try cluster.winTerm(for: 3, with: [2, 4])
+      try cluster.commitLog(of: 3, with: [2, 4])
       cluster.dropAll()
       try cluster.compact(3)
       try cluster.replicate(from: 3, to: [1])

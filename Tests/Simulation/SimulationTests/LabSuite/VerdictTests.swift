@@ -111,4 +111,35 @@ struct VerdictTests {
     }
     #expect(violation?.category == expected)
   }
+
+  /// Returns the verdict on a run with leases that stalls, and whose history is not linearizable.
+  private func verdictOnStaleRead(clockRate: Double, enforcing conventions: Conventions) -> Check? {
+    var scenario = Scenario<ReconfigurableServer>(
+      test: "A/a", absent: [],
+      makeCluster: {
+        Cluster(of: $0.servers, settings: Settings(reads: .init(mode: .lease)), seed: $0.seed, trace: $1)
+      },
+      script: { cluster in
+        cluster.world { $0.setClockRate(clockRate, of: 1) }
+        try cluster.run(for: .seconds(1))
+        throw Violation(.progress(.callsComplete), "It stalled.")
+      })
+    scenario.support.checkHistory = { _ in throw Violation(.safety(.linearizability), "A read was stale.") }
+    let run = Run(servers: 3, seed: 1)
+    return scenario.enforcing(conventions).executeWithWatchdog(run, trace: nil, isRepetition: false).violation?.check
+  }
+
+  @Test("a stall does not hide a wrong result")
+  func stallAfterWrongResult() {
+    let lead = verdictOnStaleRead(clockRate: 1, enforcing: .ignored)
+    #expect(lead?.category == .rule && lead?.property == .linearizability)
+  }
+
+  @Test(
+    "a stale read is harm only if the clocks were as good as the leases require",
+    arguments: [(0.9, true), (1.11, true), (0.8, false), (4, false)])
+  func drift(rate: Double, isHarm: Bool) {
+    let expected: Check = isHarm ? .safety(.linearizability) : .progress(.callsComplete)
+    #expect(verdictOnStaleRead(clockRate: rate, enforcing: .onlyHarm) == expected)
+  }
 }
