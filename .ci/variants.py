@@ -47,7 +47,7 @@ def check_omission(item: Refinement, mark: int, failures: dict[str, str]) -> lis
     problems = []
     if not failures:
         problems.append(f"Expected a failure in one of {', '.join(item.tests)}.")
-    if {"safety", "rule"} & set(failures.values()):
+    if {"safety", "rule"} & set(failures.values()) and mark <= RULE_LIMIT:
         problems.append("Expected no broken rule, because the refinement is optional.")
     elif 100 - mark > item.points + MAX_EXTRA_COST:
         problems.append(f"Expected a cost of about {item.points}.")
