@@ -17,13 +17,16 @@ extension Lab where Server: Reconfigurable {
         let log = [Entry(term: 1, .configuration(configuration))]
         let disk = DiskImage(savedState: PersistentState(term: 4, vote: vote, entries: log))
         var server = try start(4, in: .none, from: disk).server
+        // It has lost its leader, and cannot win an election.
+        _ = server.timerFired(.election)
+        let term = server.status.term
         _ = server.resetPeers(to: [4, 5])
         guard let entry = server.persistent.entries.dropFirst().first else { continue }
         try require(
-          entry.term > 4, .safety(.logMatching),
+          entry.term > term, .safety(.logMatching),
           """
-          S4 is in term 4, and its log ends at 1.1. Expected resetPeers to append the configuration in a new term, but \
-          it used term \(entry.term), whose leader may have put another entry at that index.
+          S4 is in term \(term), and its log ends at 1.1. Expected resetPeers to append the configuration in a new \
+          term, but it used term \(entry.term), in which another server may have put an entry at that index.
           """)
       }
     }
