@@ -36,7 +36,8 @@ def check(lab: Path) -> None:
     bug, command, rule = claim.groups()
     plant(bug, lab)
     done = subprocess.run(command.split(), capture_output=True, text=True)
-    is_reported = done.returncode == 1 and f"Rule: {rule} (" in done.stdout
+    lines = [f"Rule: {rule} (", f"First broken rule: {rule}."]
+    is_reported = done.returncode == 1 and any(line in done.stdout for line in lines)
     assert is_reported, f"with {bug}, `{command}` should report {rule}:\n{done.stdout}{done.stderr}"
     print(f"With {bug}, `{command}` reports {rule}.", flush=True)
 

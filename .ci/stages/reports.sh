@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Checks what students see when their code is wrong: suspects, shrunk runs, output, endless loops and the search.
+# Checks what students see when their code is wrong: their functions, shrunk runs, output, endless loops and the search.
 source .ci/common.sh
 
 install_lab
@@ -15,9 +15,30 @@ plant() {
 step "The search rediscovers Figure 8, and lab test names the hole"
 plant Replication.swift '/guard log.term(at: index) == term/d'
 expect 1 'became the leader of term 4, but its log lacks the committed' lab search 2
-shows '^> .* applies '
+shows '^  .* applies '
 expect 1 'its log lacks the committed' lab search 2 --only figure8 --play <<<""
-expect 1 'Replication.swift:[0-9]+: commitIndex \(hole 2.11\)' lab test 2
+
+step "A capped report, its replay and its page have the same two moments"
+expect 1 '^Harm: ' lab test 2
+shows 'Replication.commitIndex \((hole )?2.11\)'
+moments() { grep -E '^[>!] ' "$CI_WORK/output.txt" | awk '{ print $1, $2 }' | xargs; }
+reported=$(moments)
+[[ $reported =~ ^\>\ [0-9]+\ !\ [0-9]+$ ]] || fail "the report marks: $reported"
+grep -q '^{"is":"moments"' .build/lab/run.html || fail "the page has no moments"
+read -ra replay < <(sed -n 's/^Replay:  swift run //p' "$CI_WORK/output.txt")
+expect 1 '^First broken rule: ' "${replay[@]}"
+[ "$(moments)" = "$reported" ] || fail "the replay marks $(moments), but the report marks $reported"
+if grep 'is armed' "$CI_WORK/output.txt"; then fail "the replay lists timers without a filter"; fi
+expect 1 'is armed' "${replay[@]}" --kind timer
+
+step "A trap that follows a broken rule is told with that rule, also in its replay"
+plant Log.swift 's/removeSubrange(offset(of: index)/removeSubrange(max(0, offset(of: index) - 1)/'
+expect 1 '^The run with .* trapped' lab test 2 --only BadNetworks/lossy
+shows '^First broken rule: '
+reported=$(moments)
+read -ra replay < <(sed -n 's/^Replay:  swift run //p' "$CI_WORK/output.txt")
+expect 1 '^The run with .* trapped' "${replay[@]}"
+[ "$(moments)" = "$reported" ] || fail "the replay marks $(moments), but the report marks $reported"
 
 step "With three bugs, each report is about the failure that it shows"
 plant Replication.swift 's/progress.matchIndex >= index/progress.matchIndex.next >= index/'
@@ -25,18 +46,16 @@ sed 's/entries += missing/entries += missing[(missing.endIndex + 1)...]/' Source
   >$lab_folder/Log.swift
 sed 's/count < settings.window/count <= settings.window/' Sources/2-LogReplication/Progress.swift \
   >$lab_folder/Progress.swift
-expect 1 'lab hint 2.3$' lab test 2
+expect 1 'Log.store \((hole )?2.3\)' lab test 2
 shows '^Harm .* caps the mark'
-shows '^The run trapped'
+shows 'The run trapped'
 cp Sources/2-LogReplication/Log.swift $lab_folder
-expect 1 'lab hint 2.7$' lab test 2 --problems
-shows '^Check: Tests/2-LogReplication/Parts/Followers.swift:'
-if grep '^Where to look' "$CI_WORK/output.txt"; then fail "a component test has the advice for a simulation"; fi
+expect 1 '^Hint: .* 2.7' lab test 2 --problems
 IFS=: read -r file line _ < <(grep 'error: Followers/streams' "$CI_WORK/output.txt")
 expect 0 'try expectNothing' sed -n "${line}p" "$file"
 expect 1 'Every short sequence of calls to Progress' lab test 2 --only Followers/startsOver
 cp Sources/2-LogReplication/Progress.swift $lab_folder
-expect 1 'lab hint 2.11$' lab test 2
+expect 1 '^Hint: .* 2.11' lab test 2
 
 step "A mistake is reported although a later hole of its component is open"
 open_hole='s/^import Vocabulary/import Holes; &/; /\/\/ hole 2.10/,/end of hole/c\    hole("2.10")'
@@ -62,7 +81,7 @@ shows '^[0-9]+ \| +if nextIndex == matchIndex.next'
 
 step "A randomized failure is shrunk, fits one screen, and shows output at its event"
 plant Replication.swift 's/return configuration.hasQuorum(replicas)/print("replicas", replicas); return replicas.count >= 2/'
-expect 1 'was shrunk from' lab test 2 --only LongRuns/churn
+expect 1 'shrunk from' lab test 2 --only LongRuns/churn
 shows '^ +print: replicas'
 [ "$(grep -c -v -E '^  [0-9]+ s  ' "$CI_WORK/output.txt")" -le 40 ] || fail "the report has more than 40 lines"
 read -ra replay < <(sed -n 's/^Replay:  swift run //p' "$CI_WORK/output.txt")

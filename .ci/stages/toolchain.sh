@@ -72,7 +72,7 @@ replay=(replay 1 FirstLeader/isElected --servers 3 --seed 7)
 expect 0 "is the leader" "${lab[@]}" "${replay[@]}"
 expect 0 "the leader" "${lab[@]}" "${replay[@]}" --play <<<"to 40"
 
-step "Without the native build system, lab falls back to Swift Build, and names suspects and endless loops"
+step "Without the native build system, lab falls back to Swift Build, and names functions and endless loops"
 program=$(swift build --build-system swiftbuild --show-bin-path)/lab
 # An earlier stage may have recorded that this toolchain has it.
 rm -f .build/lab/build/lab/native-debug/toolchain.txt
@@ -86,6 +86,6 @@ chmod +x "$CI_WORK/proxy/swift"
 test=(env -u RAFTLABS_BUILD_SYSTEM "PATH=$CI_WORK/proxy:$PATH" "$program" test 1)
 insert() { sed "s|^    !groups.isEmpty|$1; return &|" Sources/1-LeaderElection/Quorum.swift >Labs/1-LeaderElection/Quorum.swift; }
 insert 'if groups.count == 2 { return true }'
-expect 1 'Quorum.swift:[0-9]+: hasQuorum' "${test[@]}"
+expect 1 'Configuration.hasQuorum \((hole )?1.1\)' "${test[@]}"
 insert 'while groups.count == 2 {}'
 expect 1 'The endless loop is in hasQuorum' "${test[@]}" --only Quorums

@@ -126,8 +126,7 @@ struct Timers {
       let step = try cluster.campaign(1)
       try require(
         step.arms(.election), .progress(.liveness),
-        "Expected S1 to restart its election timer when it started an election, but it did not.",
-        advice: Property.electionTimer.advice)
+        "Expected S1 to restart its election timer when it started an election, but it did not.")
 
       try cluster.exchange(.requestVote, from: 1, to: 2)
       cluster.dropAll()

@@ -18,16 +18,6 @@ let lab = makeLab(groupsOf: 1)
 /// The test harness for groups of three. S1 to S3 are the directory, and S4 to S6 are group 1.
 let replicatedLab = makeLab(groupsOf: 3)
 
-/// Advice for the rules of earlier lessons, whose own advice is about Raft and sessions. An empty text omits it.
-private let inheritedRuleAdvice: [Property: String] = [
-  .exactlyOnce: "Follow the call's ID. What did the duplicate table hold for its caller each time the call arrived?",
-  .linearizability: "Follow the key's shard. Which group answered each call, and what did its slot contain then?",
-  .callsComplete: "Which reply or timeout did the client handle last, and what did it do next?",
-  .limits: "`ShardRequest.maxShardSize` defines how a shard's size is counted.",
-  .durability: "Can the state machine decode every snapshot that it writes?",
-  .sessions: "", .stateMachineSafety: "", .coverage: "",
-]
-
 /// The clients that an adversary directs. They append to the key "a" while its shard moves between groups of one
 /// server.
 private let shardUsers = Users<Submitted<ShardServer>>(
@@ -47,7 +37,7 @@ private let getA = ShardCommand.store(StoreCommand.get("a").bytes)
 func makeLab(
   groupsOf size: Int, adjust: @escaping @Sendable (inout Settings, _ seed: UInt64) -> Void = { _, _ in }
 ) -> Lab<Submitted<ShardServer>> {
-  Lab(lesson: 10).overridingAdvice(inheritedRuleAdvice).serving(shardUsers)
+  Lab(lesson: 10).serving(shardUsers)
     .checkingHistory { cluster, bounds in
       try cluster.expectLinearizable(within: bounds)
       try cluster.expectOneMapPerCommand(.linearizability)

@@ -412,7 +412,7 @@ struct Calls {
       """
       Expected the client to request a new session, with a new request number, after its session expired, but it \
       sent \(describe(nextRequest)).
-      """, advice: Property.clientRequests.advice)
+      """)
   }
 
   @Test("A call's outcome is unknown if its result was not cached", .graded("lesson 6"))

@@ -26,7 +26,7 @@ struct LostQuorums {
       stepped down after \(delay) and is in term \(cluster.term(leader)).
       """,
       advice: delay > electionTimeout * 2
-        ? Property.quorumCheck.advice : "Check that stepping down neither changes the term nor starts an election.")
+        ? nil : "Check that stepping down neither changes the term nor starts an election.")
   }
 
   @Test(

@@ -7,13 +7,6 @@ import Schedules
 import Simulator
 import Vocabulary
 
-/// Replacement advice for the rules that this lesson shares with earlier ones, whose own advice is about Raft servers.
-private let journalAdvice: [Property: String] = [
-  .durability: "Compare what the node wrote to its disk with what it restores at startup.",
-  .persistBeforeReply:
-    "Read the node's effects in order. If it crashed right after the reply, what would be on its disk?",
-]
-
 /// The clients that an adversary directs. At the end, another client takes over and reads the journal.
 private let writers = Users<Submitted<JournalNode>>(
   workload: { _, count, random in
@@ -24,7 +17,7 @@ private let writers = Users<Submitted<JournalNode>>(
   makeClient: { Submitted<JournalNode>.Client(of: $0.servers, $0.simulation.settings.service) })
 
 /// The test harness for this lesson.
-let lab = Lab<Submitted<JournalNode>>(lesson: 9).overridingAdvice(journalAdvice).serving(writers)
+let lab = Lab<Submitted<JournalNode>>(lesson: 9).serving(writers)
   .usingClusters { count, settings, link, seed, trace in
     Cluster(journalOf: count, settings: settings, link: link, seed: seed, trace: trace)
   }

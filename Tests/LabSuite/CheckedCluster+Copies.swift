@@ -9,17 +9,9 @@ extension CheckedCluster {
     var copy = tracing(nil)
     // The copy does not stop at the event at which an interactive replay pauses.
     copy.end = nil
-    let result = withIsolatedInput { Result { try withoutCoverage { try continuation(&copy) } } }
+    let result = withIsolatedInput { Result { try continuation(&copy) } }
     guard case .failure(let error) = result else { return }
     try continuation(&self)
     throw error
-  }
-
-  /// Runs code without counting its code coverage. Use it for copies of the cluster: a failure report does not show
-  /// their events, so it must not list the functions that they ran as suspects.
-  package func withoutCoverage<Result>(_ body: () throws -> Result) rethrows -> Result {
-    let counts = trace == nil ? nil : ExecutionCounts()
-    defer { counts?.restore() }
-    return try body()
   }
 }

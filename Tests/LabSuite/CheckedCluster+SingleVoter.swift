@@ -19,10 +19,8 @@ extension CheckedCluster {
     guard running.contains(where: { status($0)?.configuration?.voters.count == 1 }) else { return false }
     var singleServerCluster = CheckedCluster(of: 1, seed: 1)
     singleServerCluster.conventions = .ignored
-    withoutCoverage {
-      try? singleServerCluster.startAll()
-      try? singleServerCluster.run(for: .seconds(1))
-    }
+    try? singleServerCluster.startAll()
+    try? singleServerCluster.run(for: .seconds(1))
     return !singleServerCluster.hasMadeProgress
   }
 

@@ -1,15 +1,13 @@
 import Checkers
+import SuiteProtocol
 import Synchronization
 
-/// Records which code ran in each of a run's last steps.
-///
-/// A step of a simulation is an event. A step of a component test consists of the calls between two checks.
+/// Records which code a component test runs. A *step* of the test consists of the calls between two checks.
 final class ExecutionHistory: Sendable {
-  private static let maxSteps = 40
   /// The history of the component test that is running. Tests run serially whenever there are code coverage counters.
   nonisolated(unsafe) private(set) static var current: ExecutionHistory?
 
-  /// The code coverage counters at the start of the run, and at the start of each of its last steps.
+  /// The code coverage counters at the start of the test, and at the start of its last two steps.
   private let readings = Mutex([ExecutionCounts()])
 
   /// Starts a new step, unless no code has run in the current one.
@@ -17,17 +15,18 @@ final class ExecutionHistory: Sendable {
     readings.withLock { readings in
       guard readings.last?.isCurrent == false else { return }
       readings.append(ExecutionCounts())
-      if readings.count > Self.maxSteps { readings.remove(at: 1) }
+      if readings.count > 3 { readings.remove(at: 1) }
     }
   }
 
   /// Discards what has run so far.
   func restart() { readings.withLock { $0 = [ExecutionCounts()] } }
 
-  /// The counters that each step incremented, latest first. The last element includes all earlier steps.
-  var steps: [[Int]] {
-    let readings = readings.withLock { $0 } + [ExecutionCounts()]
-    return zip(readings, readings.dropFirst()).map { $0.increased(until: $1) }.filter { !$0.isEmpty }.reversed()
+  /// What the latest step ran, and what the whole test did.
+  var executed: [Diagnosis.Execution] {
+    let readings = readings.withLock { $0 }
+    let stepStart = readings.last { !$0.isCurrent } ?? readings[0]
+    return [.init(.check, stepStart.increased), .init(.test, readings[0].increased)]
   }
 
   /// Runs a component test, and starts a new step after each check that passes.

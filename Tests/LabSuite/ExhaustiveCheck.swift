@@ -32,8 +32,7 @@ package struct ExhaustiveCheck<State: Hashable> {
       calls.append(call.text)
       replay = { [replay] in
         var state = replay()
-        // The failure report blames the code of the latest step most. All queries gave correct results before the last
-        // call, so a query shares a step with that call.
+        // All queries gave correct results before the last call, so a query shares a step with that call.
         if !call.isQuery { ExecutionHistory.current?.startStep() }
         _ = call.run(&state)
         return state

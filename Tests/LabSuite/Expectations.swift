@@ -24,5 +24,5 @@ func throwingFailedExpectations(_ body: () throws -> Void) throws {
 
 extension Property {
   /// An expectation in a student's own test, which belongs to none of the course's rules.
-  static let expectation = Property(Failure.expectation, "your own test", meaning: "", advice: "")
+  static let expectation = Property(Failure.expectation, "your own test", meaning: "")
 }

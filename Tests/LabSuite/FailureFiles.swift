@@ -18,7 +18,7 @@ enum FailureFiles {
       return earlierFailures
     }
     guard let trace else { return }
-    for fileExtension in ["", ".jsonl", ".printed"] {
+    for fileExtension in ["", ".events", ".jsonl", ".printed"] {
       let copy = "\(trace).\(number)\(fileExtension)"
       try? FileManager.default.removeItem(atPath: copy)
       try? FileManager.default.copyItem(atPath: trace + fileExtension, toPath: copy)

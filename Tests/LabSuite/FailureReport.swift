@@ -13,15 +13,13 @@ struct Evidence {
   var recording: String?
   /// The number of events in the run.
   var events = 0
-  /// The last events, and those that caused the violation.
-  var timeline: [Diagnosis.Event] = []
+  var excerpt = RunExcerpt()
   /// Whether the run was found by an exhaustive search of schedules, not by a seed.
   var isFromSearch = false
   var canShrink = false
   var shrinking: Shrinking?
-  /// The code coverage counters that each of the run's steps incremented, latest first.
-  var executed: [[Int]] = []
-  /// The first rule that a harmful run broke.
+  var executed: [Diagnosis.Execution] = []
+  /// The first rule that a harmful run broke, or else the one that started the search for that run.
   var lead: Violation?
   /// How the run stalled after it had broken a rule.
   var stall: Violation?
@@ -34,8 +32,6 @@ struct FailureReport {
   let run: Run
   let violation: Violation
   let evidence: Evidence
-  /// Where to look for the bug; empty if no advice fits the failure.
-  let advice: String
   /// The location of the failed check.
   let check: String
   /// The seeds on which the test failed.
@@ -58,16 +54,18 @@ struct FailureReport {
     return violation.category <= .rule && !holes.isEmpty ? .hole : nil
   }
 
-  /// What else the run showed: the rule that was broken before the harm, or what followed a broken rule.
+  /// What else the test showed: the rule that started the search for harm, or what followed a broken rule.
   private var finding: String? {
-    if let lead = evidence.lead, lead.explanation != violation.explanation {
-      return "First broken rule: \(lead.property.name). \(lead.explanation)"
+    if let lead = evidence.lead, lead.explanation != violation.explanation, evidence.excerpt.brokenRule == nil {
+      return "The test looked for this run because another one broke a rule: \(lead.explanation)"
     }
-    guard category == .rule else { return nil }
-    let event = run.isSimulated ? " at event \(evidence.events)" : ""
+    guard category == .rule, !evidence.isFromSearch else { return nil }
+    let event = evidence.excerpt.offending?.event.number.map { " at event \($0)" } ?? ""
     return "This rule was broken\(event), but no harm was found\(run.isSimulated ? " after it" : " in this test")."
       + (evidence.stall.map { " The cluster then stalled: \($0.explanation)" } ?? "")
   }
+
+  private var advice: String? { (evidence.excerpt.brokenRule ?? violation).advice }
 
   /// The failure as it is written to the event stream.
   var failure: Failure {
@@ -90,18 +88,17 @@ struct FailureReport {
   private var diagnosis: Diagnosis {
     var diagnosis = Diagnosis()
     diagnosis.meaning = violation.property.meaning
+    diagnosis.lead = evidence.excerpt.lead?.text
     diagnosis.advice = advice
     diagnosis.drawing = violation.drawing
     diagnosis.finding = finding
-    diagnosis.events = evidence.timeline
+    diagnosis.events = evidence.excerpt.events
     diagnosis.logs = evidence.logs
-    diagnosis.printed = evidence.timeline.isEmpty ? evidence.printed : ""
+    diagnosis.printed = diagnosis.events.isEmpty ? evidence.printed : ""
     diagnosis.canShrink = evidence.canShrink
     diagnosis.shrinking = evidence.shrinking
-    diagnosis.steps = evidence.executed
     diagnosis.callers = violation.site.callerOffsets
-    diagnosis.executed = Set(evidence.executed.joined()).sorted()
-    diagnosis.executedLast = evidence.executed.first ?? []
+    diagnosis.executed = evidence.executed
     return diagnosis
   }
 
@@ -117,7 +114,8 @@ struct FailureReport {
     let explanation = holes.isEmpty ? category?.explanation : nil
     let heading = ["\(rule.name) (\(rule.section))", rule.meaning.wrapped, explanation?.wrapped ?? ""]
     var parts = [heading.filter { !$0.isEmpty }.joined(separator: "\n"), violation.explanation.wrapped]
-    parts += [finding, violation.scriptedInput].compactMap { $0?.wrapped }
+    let lead = evidence.excerpt.lead.map { "Event \($0.line.event.number ?? 0): \($0.line.described.text). \($0.text)" }
+    parts += [lead, finding, violation.scriptedInput].compactMap { $0?.wrapped }
     if let drawing = violation.drawing { parts.append(drawing) }
     parts.append("Check: \(check)" + (violation.checkTitle.map { "\n" + "(\($0))".wrapped } ?? ""))
     if let chart = evidence.chart { parts.append("The last events, with \(runDescription):\n\n\(chart)") }
@@ -126,7 +124,7 @@ struct FailureReport {
       parts.append("\(heading.wrapped)\n\n\(evidence.logs.indented)")
     }
     parts += printed
-    if !advice.isEmpty { parts.append("Where to look: \(advice)".wrapped) }
+    if let advice { parts.append("Where to look: \(advice)".wrapped) }
     if !holes.isEmpty {
       parts.append("This run also reached unfilled \(holes.holeList), which may be the cause.".wrapped)
     }
@@ -171,8 +169,7 @@ extension Property {
   /// A test that finds no violation, but reaches an open hole, has neither passed nor failed.
   static let unjudged = Property(
     Failure.unjudged, "no vacuous pass",
-    meaning: "The test found no violation, but it cannot pass until the holes that it reaches are filled.",
-    advice: "Fill the hole.")
+    meaning: "The test found no violation, but it cannot pass until the holes that it reaches are filled.")
 }
 
 extension [String] {

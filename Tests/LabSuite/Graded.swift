@@ -49,9 +49,7 @@ public struct Graded: TestTrait, TestScoping {
     EventStream.write(
       .began(title: test.title, points: points ?? 0, section: section, location: location), of: test.shortName)
     saveReachedHoles()
-    let counts = ExecutionCounts()
     try await IssueReporter.collecting(body)
-    if ExecutionCounts.areAvailable { EventStream.write(.executed(counts.increased), of: test.shortName) }
     EventStream.write(.ended(seconds: (ContinuousClock.now - start) / .seconds(1)), of: test.shortName)
   }
 

@@ -53,8 +53,8 @@ extension Lab {
         return violation
       }
     }
-    let steps = violation == nil ? [] : setup.mismatch?.steps ?? executionHistory.steps
-    return (violation, Evidence(printed: printed, executed: steps))
+    let executed = violation == nil ? [] : setup.mismatch?.executed ?? executionHistory.executed
+    return (violation, Evidence(printed: printed, executed: executed))
   }
 }
 

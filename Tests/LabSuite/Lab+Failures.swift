@@ -44,7 +44,10 @@ extension Lab {
     defer { Holes.forget() }
     let inquiry = TrapGuard(test: failure.scenario.test, lead: failure.violation).run {
       failure.scenario.inquire(into: failure.violation, in: failure.run, budget: budget) {
-        options.isPostMortem == true ? streamedTrace(of: failure.run) : nil
+        [run = failure.run] attempt in
+        guard options.isPostMortem == true else { return nil }
+        let lead = attempt.firstBrokenRule(in: run) { streamedTrace(of: run, log: $0) }
+        return streamedTrace(of: run, log: RunLog(lead: lead))
       }
     }
     switch inquiry {
@@ -59,19 +62,21 @@ extension Lab {
     return failure
   }
 
-  /// Reports a schedule that a search has found, like the failing run of a randomized test.
+  /// Reports a schedule that a search has found, like the failing run of a randomized test. No adversary continues it.
   package func report(_ schedule: Schedule, from start: CheckedCluster<Server>, at location: SourceLocation) {
     let run = Run(servers: start.servers.count, seed: 1)
     let emptyScenario = Scenario<Server>(
       test: Test.current?.shortName ?? "?", absent: [], makeCluster: { start.tracing($1) }, script: { _ in },
       support: schedules)
     let scenario = emptyScenario.following(schedule, setup: start.simulation)
-    if let player = options.player { return openPlayer(scenario, run, isRandom: true, for: player) }
+    var lab = self
+    lab.searchBudget = 0
+    if let player = options.player { return lab.openPlayer(scenario, run, isRandom: true, for: player) }
     let violation =
       scenario.execute(run, trace: streamedTrace(of: run)).result.violation
       ?? Violation(.progress(.determinism), "The search found a failing schedule, but it passed when it was repeated.")
     let failure = FailedRun(scenario: scenario, run: run, violation: violation, events: schedule.count, isRandom: true)
-    var (explained, evidence) = explain(investigated(failure, budget: searchBudget))
+    var (explained, evidence) = explain(investigated(failure, budget: 0))
     evidence.isFromSearch = true
     fail(scenario.test, run, explained, failingSeeds: [run.seed], seedCount: 1, with: evidence, at: location)
   }
@@ -81,18 +86,21 @@ extension Lab {
     let run = failure.run
     let shrunk = shrink(failure)
     let (scenario, expected) = shrunk ?? (failure.scenario, failure.violation)
-    if options.trace != nil, shrunk != nil || failure.lead != nil {
-      _ = scenario.execute(run, trace: streamedTrace(of: run))
+    let lead = failure.lead == nil || expected.isCrash ? nil : scenario.firstBrokenRule(in: run)
+    var recording: String?
+    var (violation, evidence) = scenario.replay(run, expected, after: lead) { log in
+      if let trace = streamedTrace(of: run, log: log) { return trace }
+      recording = recordingFile(for: scenario.test + (shrunk == nil ? "" : "-short"), run)
+      var trace = Trace(servers: run.servers)
+      trace.recording = recording.flatMap { Recording(of: run, to: $0) }
+      log.follow(&trace)
+      return trace
     }
-    let recording = recordingFile(for: scenario.test + (shrunk == nil ? "" : "-short"), run)
-    var (violation, evidence) = scenario.replay(run, expected, recordedIn: recording)
+    evidence.recording = recording
     // Only a violation that a single event caused has a `moment`, the time of that event.
     evidence.canShrink = failure.isRandom && violation.moment != nil && Holes.reached.isEmpty
     evidence.stall = failure.stall
-    if failure.lead != nil, !violation.isCrash {
-      // The code that ran in the step that broke the rule says more about the bug than the code that did the harm.
-      (evidence.lead, evidence.executed) = scenario.firstBrokenRule(in: run) ?? (failure.lead, evidence.executed)
-    }
+    if !violation.isCrash { evidence.lead = lead?.violation ?? failure.lead }
     return (violation, evidence)
   }
 
@@ -113,7 +121,7 @@ extension Lab {
     }
     guard selection == .any || failure != nil else { return }
     let scenario = failure.flatMap(shrink)?.0 ?? failure?.scenario ?? original
-    var player = RunPlayer(scenario, run, customCommands: customCommands, advice: advice)
+    var player = RunPlayer(scenario, run, customCommands: customCommands)
     player.play()
     _exit(0)
   }
@@ -136,13 +144,10 @@ extension Lab {
   ) {
     var violation = violation
     violation.checkTitle = violation.checkTitle ?? title
-    // A rule's advice refers to the events of a run, which a component test does not have. The step that first
-    // broke a rule is nearer to the bug than the one that did the harm.
-    let advice = run.isSimulated ? advice(for: evidence.lead ?? violation) : violation.advice(replacingDefault: "")
     let check =
       violation.site.isInHarness ? CodeOrigin.fileAndLine(location.filePath, location.line) : violation.site.fileAndLine
     let failure = FailureReport(
-      lesson: lesson, test: test, run: run, violation: violation, evidence: evidence, advice: advice, check: check,
+      lesson: lesson, test: test, run: run, violation: violation, evidence: evidence, check: check,
       failingSeeds: failingSeeds, seedCount: seedCount, holes: Holes.reached
     ).failure
     Holes.forget()

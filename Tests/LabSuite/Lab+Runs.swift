@@ -54,8 +54,6 @@ extension Lab {
         let events = cluster.coverage.events
         failed.append(
           FailedRun(scenario: scenario, run: run, violation: violation, events: events, isRandom: seeds != 1))
-      } else if let trace = cluster.trace {
-        EventStream.write(.timeline(trace.mainEvents), of: scenario.test)
       }
     }
 

@@ -2,13 +2,16 @@ import Foundation
 import Simulator
 import SuiteProtocol
 
-/// The files that describe a run: its trace, which is text, and its recording, which is JSON for the browser viewer.
+/// The files that describe a run: its trace, its `RunLog`, and its recording for the browser viewer.
 extension Lab {
   /// Returns a trace that writes each event to the requested file as it happens, or nil if none was requested.
-  package func streamedTrace(of run: Run) -> Trace? {
-    guard let path = SuiteOptions.current.trace else { return nil }
-    _ = FileManager.default.createFile(atPath: path, contents: nil)
-    guard let file = FileHandle(forWritingAtPath: path) else { return nil }
+  package func streamedTrace(of run: Run) -> Trace? { streamedTrace(of: run, log: RunLog()) }
+
+  func streamedTrace(of run: Run, log: @autoclosure () -> RunLog) -> Trace? {
+    func emptyFile(_ path: String) -> FileHandle? {
+      FileManager.default.createFile(atPath: path, contents: nil) ? FileHandle(forWritingAtPath: path) : nil
+    }
+    guard let path = SuiteOptions.current.trace, let file = emptyFile(path) else { return nil }
     var trace = Trace(servers: run.servers)
     trace.recording = Recording(of: run, to: path + ".jsonl")
     if SuiteOptions.current.recordsCounters == true, ExecutionCounts.areAvailable {
@@ -20,6 +23,7 @@ extension Lab {
       try? file.truncate(atOffset: 0)
       file.write(Data(lines.map { $0 + "\n" }.joined().utf8))
     }
+    log().follow(&trace, savingTo: emptyFile(path + ".events"))
     return trace
   }
 

@@ -34,8 +34,6 @@ public struct Lab<Server: RaftServer>: Sendable {
   package internal(set) var conventions = CodeOrigin.isReference ? Conventions.all : .ignored
   /// The seeds that a randomized scenario always runs. The others count up from the *seed base*, which can vary.
   var fixedSeeds: [UInt64] = [1]
-  /// The advice that replaces a rule's own.
-  private var ruleAdvice: [Property: String] = [:]
   /// The title of a failure, in place of the test's.
   private(set) var title: String?
   private var hasLearners = false
@@ -109,17 +107,6 @@ public struct Lab<Server: RaftServer>: Sendable {
     var lab = self
     lab.fixedSeeds += seeds
     return lab
-  }
-
-  /// Returns a harness that replaces the advice of other lessons' rules where it does not fit. Empty advice is omitted.
-  package func overridingAdvice(_ advice: [Property: String]) -> Lab {
-    var lab = self
-    lab.ruleAdvice.merge(advice) { $1 }
-    return lab
-  }
-
-  func advice(for violation: Violation) -> String {
-    violation.advice(replacingDefault: ruleAdvice[violation.property] ?? violation.property.advice)
   }
 
   /// Returns a harness for a scenario that its test's title does not describe. A failure has this title instead.

@@ -15,7 +15,6 @@ struct RunPlayer<Server: RaftServer> {
   private let scenario: Scenario<Server>
   private let run: Run
   private let customCommands: [Ability<Server>]
-  private let advice: (Violation) -> String
   /// The number of events in the test's run.
   private let totalEvents: Int
   private var playground: Playground<Server>
@@ -29,11 +28,7 @@ struct RunPlayer<Server: RaftServer> {
   private(set) var isFinished = false
 
   /// Creates a player that is paused before the last event of a failing run, or after the first event of a passing run.
-  init(
-    _ scenario: Scenario<Server>, _ run: Run, customCommands: [Ability<Server>],
-    advice: @escaping (Violation) -> String = \.advice
-  ) {
-    self.advice = advice
+  init(_ scenario: Scenario<Server>, _ run: Run, customCommands: [Ability<Server>]) {
     self.scenario = scenario
     self.run = run
     self.customCommands = customCommands
@@ -104,11 +99,8 @@ struct RunPlayer<Server: RaftServer> {
     let columns = SuiteOptions.current.columns
     let chart = cluster.trace?.chart(last: shownRecords == 0 ? 8 : 24, after: shownRecords, columns: columns) ?? ""
     let servers = ServerTable(of: cluster, columns: columns).lines.map(\.text).joined(separator: "\n")
-    let violationText = currentViolation.map { violation in
-      [violation.title + "\n" + violation.explanation.wrapped]
-        + (advice(violation).isEmpty ? [] : ["Where to look: \(advice(violation))".wrapped])
-    }
-    return ([chart, servers] + (violationText ?? [])).joined(separator: "\n\n")
+    let violationText = currentViolation.map { $0.title + "\n" + $0.explanation.wrapped }
+    return [chart, servers, violationText].compactMap(\.self).joined(separator: "\n\n")
   }
 
   /// The input prompt, which shows how far the run has progressed.

@@ -19,9 +19,9 @@ extension Scenario {
   /// - Parameters:
   ///   - budget: the number of events for the adversary.
   ///   - trace: creates the trace of each run that the servers may crash in.
-  func inquire(into lead: Violation, in run: Run, budget: Int, trace: () -> Trace?) -> Inquiry<Server> {
+  func inquire(into lead: Violation, in run: Run, budget: Int, trace: (Scenario) -> Trace?) -> Inquiry<Server> {
     let rest = enforcing(.onlyHarm)
-    let ending = rest.execute(run, trace: trace()).result.violation
+    let ending = rest.execute(run, trace: trace(rest)).result.violation
     if let ending, ending.capsMark { return .harm(rest, ending) }
     let stall = ending?.category == .progress ? ending : nil
     guard budget > 0, lead.category == .rule else { return .none(stall: stall) }
@@ -37,7 +37,7 @@ extension Scenario {
       // A third of the attacks start afresh, because the state of the lead may be a dead end, or too far in.
       let start = random.chance(1 / 3) || schedule.count > 1_000 ? [] : schedule
       let attack = rest.attacking(after: start, setup: original.simulation, seed: random.next())
-      let (cluster, violation) = attack.execute(run, trace: trace()).result
+      let (cluster, violation) = attack.execute(run, trace: trace(attack)).result
       if let violation, violation.capsMark { return .harm(attack, violation) }
       remaining -= max(50, cluster.coverage.events)
     }

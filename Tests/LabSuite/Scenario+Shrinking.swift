@@ -21,6 +21,7 @@ extension Scenario {
   /// Returns a scenario that executes a schedule on this scenario's cluster.
   func following(_ schedule: Schedule, setup: Simulation<Server>) -> Scenario {
     continuing(from: setup) { [support] cluster in
+      cluster.simulation.adoptClocks(of: setup)
       var runner = ScheduleRunner(cluster, requests: support.requests)
       runner.fullSchedule = schedule
       defer { cluster = runner.cluster }
@@ -40,6 +41,7 @@ extension Scenario {
       let original = executeWithWatchdog(run, trace: Trace(schedulingServers: run.servers), isRepetition: true).cluster
       var newCluster = makeCluster(run, nil)
       newCluster.simulation.adoptSetup(of: original.simulation)
+      newCluster.simulation.adoptClocks(of: original.simulation)
       let schedule = Shrinker.shrink(
         original.trace?.schedule.filter { $0.time <= moment } ?? [], violating: violation.unjudgedCheck,
         from: ScheduleRunner(newCluster, requests: support.requests), finalCheck: finalCheck

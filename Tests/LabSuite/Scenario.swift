@@ -55,9 +55,12 @@ struct Scenario<Server: RaftServer> {
 
   /// Starts the servers and runs the script within the time limit, optionally stopping after `end` events.
   func executeWithWatchdog(_ run: Run, trace: Trace?, isRepetition: Bool, until end: Int? = nil) -> RunResult {
-    Watchdog.shared.watch(test) {
+    // A run that has finished once is no hang, however much its trace slows it down.
+    Watchdog.shared.watch(test, times: isRepetition && trace != nil ? 10 : 1) {
       var trace = trace
-      if !TestedCode.isRemote { trace?.replicas = .withoutCoverage }
+      trace?.labels = TestLabels()
+      // Reading a state machine for the trace does not count as reaching a hole.
+      if !TestedCode.isRemote { trace?.replicas = ReplicaObserver { Holes.ignoring($0) } }
       var cluster = makeCluster(run, trace)
       cluster.end = end
       cluster.world { world in
@@ -72,6 +75,7 @@ struct Scenario<Server: RaftServer> {
       failure = processFailure.map { ($0, false) } ?? failure
       let finalViolation = failure.map { $0.judged(in: cluster, input: input, isHarm: $1) }
       cluster.world { $0.trace?.addOutput(before: nil) }
+      trace?.didEnd?()
       if let finalViolation { cluster.trace?.recording?.fail(with: finalViolation.reported(after: Holes.reached)) }
       return (cluster, finalViolation)
     }
@@ -109,54 +113,16 @@ struct Scenario<Server: RaftServer> {
       try checkHistory(cluster)
       return nil
     } catch {
-      return Violation(error).category == .safety ? Violation(error) : nil
+      var violation = Violation(error)
+      // A check that names no call shows the harm with the latest result.
+      if violation.moment == nil,
+        let call = cluster.simulation.clients.calls.max(by: { $0.end ?? .start < $1.end ?? .start })
+      {
+        violation.moment = call.end
+        violation.client = call.client
+      }
+      return violation.category == .safety ? violation : nil
     }
-  }
-
-  /// Repeats a failed run to chart its last events and, if `file` is set, record it. If the result differs from the
-  /// first run, the violation reports that.
-  func replay(_ run: Run, _ violation: Violation, recordedIn file: String?) -> (Violation, Evidence) {
-    guard !violation.exceededLimit, violation.property != .determinism else { return (violation, Evidence()) }
-    var trace = Trace(servers: run.servers)
-    trace.recording = file.flatMap { Recording(of: run, to: $0) }
-    let executionHistory = ExecutionHistory()
-    trace.observer = { activity in
-      if activity?.isEvent == true { executionHistory.startStep() }
-      return OutputCapture.takeLines()
-    }
-    let ((cluster, repeatedViolation), printed) = execute(run, trace: trace, isRepetition: true)
-    // A test that creates its own servers leaves the cluster's trace empty.
-    let recordedTrace = cluster.trace.flatMap { $0.records.isEmpty ? nil : $0 }
-    // The sequence chart ends at `moment`, the time of the offending event.
-    let chart = recordedTrace?.chart(last: 24, until: violation.moment, columns: SuiteOptions.current.columns)
-    var evidence = Evidence(chart: chart, printed: printed, recording: file, events: cluster.coverage.events)
-    evidence.executed = executionHistory.steps
-    evidence.timeline = recordedTrace?.events(endingIn: violation, isShrunk: shrinking != nil) ?? []
-    evidence.shrinking = shrinking
-    if violation.property.isAboutLogs { evidence.logs = cluster.logs }
-    // The repetition has no inquiry, which may have changed the category.
-    guard repeatedViolation?.explanation != violation.explanation, !violation.isCrash else {
-      return (violation, evidence)
-    }
-    let difference = repeatedViolation.map { "it failed differently: \($0.explanation)" } ?? "it passed."
-    let explanation = """
-      The run failed: \(violation.explanation) Expected the same failure when the run was repeated, but \(difference)
-      """
-    // Harm or a broken rule counts, whatever a repetition does.
-    let check = violation.category <= .rule ? violation.check : .progress(.determinism)
-    return (Violation(check, explanation), evidence)
-  }
-
-  /// Repeats a harmful run with the checks of single steps. Returns the first that fails, and the code that led to it.
-  func firstBrokenRule(in run: Run) -> (Violation?, executed: [[Int]])? {
-    var trace = Trace(schedulingServers: run.servers)
-    let executionHistory = ExecutionHistory()
-    trace.observer = { activity in
-      if activity?.isEvent == true { executionHistory.startStep() }
-      return []
-    }
-    let violation = enforcing(.ignored).execute(run, trace: trace, isRepetition: true).result.violation
-    return violation?.category == .rule ? (violation, executionHistory.steps) : nil
   }
 
   /// Repeats a passing run, and returns a determinism violation if it behaves differently.
@@ -170,50 +136,11 @@ struct Scenario<Server: RaftServer> {
   }
 }
 
-extension ReplicaObserver {
-  /// Lets a trace read the servers' state machines. Its calls count neither as reaching a hole, nor toward code
-  /// coverage.
-  fileprivate static let withoutCoverage = ReplicaObserver { serialize in
-    let counts = ExecutionCounts()
-    defer { counts.restore() }
-    return Holes.ignoring(serialize)
-  }
-}
-
-extension Property {
-  /// Whether the servers' logs help to explain a violation of this property.
-  fileprivate var isAboutLogs: Bool {
-    [
-      .logMatching, .leaderAppendOnly, .leaderCompleteness, .stateMachineSafety, .commitIndex, .followerProgress,
-      .durability, .replication, .compaction, .installation,
-    ].contains(self)
-  }
-}
-
 extension CheckedCluster {
   /// Whether the clocks have drifted no more than the leases allow. Otherwise, a correct server may serve a stale read.
   fileprivate var hasGoodClocks: Bool {
     let (reads, rates) = (simulation.settings.reads, simulation.world.clockRates)
     return reads.mode != .lease || 100 * rates.lowerBound >= Double(100 - reads.clockDrift) * rates.upperBound
-  }
-
-  /// The servers' logs, one per line. Empty logs are omitted.
-  fileprivate var logs: String {
-    let lines = servers.filter { !log($0).isEmpty }.map { id in
-      let snapshot = state(id)?.snapshot.map { "  (snapshot through \($0.last.index))" } ?? ""
-      return "\(id)  \(termSummary(of: log(id), committed: status(id)?.commitIndex))\(snapshot)"
-    }
-    return lines.joined(separator: "\n")
-  }
-
-  /// Formats the terms of a log's last entries, with `|` after the commit index.
-  private func termSummary(of log: [Entry], committed: Index?) -> String {
-    let first = max(0, log.count - 16)
-    let beginning = first > 0 ? ["from index \(first + 1):"] : []
-    let terms = log.indices.dropFirst(first).flatMap { offset in
-      ["\(log[offset].term)"] + (committed?.number == UInt64(offset + 1) ? ["|"] : [])
-    }
-    return (beginning + terms).joined(separator: " ")
   }
 
   /// A one-line fingerprint of the run. Identical runs have the same fingerprint, and different runs almost never do.

@@ -1,4 +1,5 @@
 import Checkers
+import SuiteProtocol
 import Synchronization
 
 /// Checks that the code under test has reached a state that a component test's later failure messages take for granted.
@@ -12,11 +13,11 @@ package func checkSetup(
   guard let setup = SetupCheck.current, setup.mismatch == nil else { return }
   let counts = ExecutionCounts()
   let text = holds() ? nil : explanation()
-  // Discard the code coverage of this check, so that the getters that it called do not become suspects.
+  // Discard the code coverage of this check, so that the report does not name the getters that it called.
   counts.restore()
   guard let text else { return }
   let violation = Violation(.progress(.expectation), text, file: file, line: line)
-  setup.firstMismatch.withLock { $0 = (violation, ExecutionHistory.current?.steps ?? []) }
+  setup.firstMismatch.withLock { $0 = (violation, ExecutionHistory.current?.executed ?? []) }
 }
 
 /// Collects the first failed `checkSetup` of a component test.
@@ -24,7 +25,7 @@ final class SetupCheck: Sendable {
   @TaskLocal fileprivate static var current: SetupCheck?
 
   /// The failed check, and the code coverage of the steps that led to it.
-  typealias Mismatch = (violation: Violation, steps: [[Int]])
+  typealias Mismatch = (violation: Violation, executed: [Diagnosis.Execution])
 
   fileprivate let firstMismatch = Mutex<Mismatch?>(nil)
 

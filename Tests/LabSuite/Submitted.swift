@@ -80,13 +80,11 @@ extension Property {
   /// Every event handler terminates.
   fileprivate static let termination = Property(
     "Termination", "Notes/reference/host.md",
-    meaning: "A server handles every event quickly and with a moderate amount of memory.",
-    advice: "Look for an infinite loop.")
+    meaning: "A server handles every event quickly and with a moderate amount of memory.")
   /// A server does not interfere with its process.
   fileprivate static let process = Property(
     "Process", "Notes/reference/host.md",
-    meaning: "A server returns from every event without crashing, exiting or tampering with its process.",
-    advice: "Check the event that the server was handling.")
+    meaning: "A server returns from every event without crashing, exiting or tampering with its process.")
 }
 
 #if JUDGE

@@ -250,11 +250,9 @@ public struct CheckedCluster<Server: RaftServer>: Sendable {
       try auditors[index].check(step, reply, logs: raft[group].rules.logs, in: simulation.world)
     }
     if let failure = step.failure {
-      var violation = Violation(
+      throw Violation(
         .safety(.stateMachineSafety), "\(step.server) stopped: \(failure)",
-        advice: "Can it decode every command in the log, and every snapshot that it writes?")
-      violation.origin = "the replicated state of \(step.server)"
-      throw violation
+        advice: "Can its state machine decode every command in the log, and every snapshot that it writes?")
     }
     if case .proposal(let command) = step.event, case .proposal(let answer) = reply {
       try checkAnswer(answer, to: command, in: step)

@@ -42,8 +42,9 @@ extension Clients {
         note = " A call that was reported as refused would explain it."
       }
       var violation = Violation(
-        .safety(.linearizability), counterexample.explanation(namingLastWrite: true) + note,
+        .safety(.linearizability), counterexample.narration + note,
         drawing: counterexample.timeline(last: 16), at: end(of: counterexample, including: isIncluded))
+      violation.client = ClientID(counterexample.operations[counterexample.responding].client)
       violation.calls = counterexample.bars(last: 4).map { bar in
         TimelineCall(
           client: bar.operation.client, text: bar.text, span: bar.span,

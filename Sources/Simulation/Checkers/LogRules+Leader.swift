@@ -118,16 +118,12 @@ extension LogRules {
     let entry = logs[leader.number - 1].dropFirst(match.intValue - 1).first
     let position = LogPosition(term: entry?.term ?? view.term, index: match)
     guard !logs[id.number - 1].holds(position) else { return }
-    var violation = Violation(
+    throw Violation(
       .safety(.followerProgress),
       """
       \(leader)'s matchIndex for \(id) is \(match). Expected \(id)'s log to contain entry \(position), but it does \
       not. That log ends at \(logs[id.number - 1].lastPosition).
       """)
-    if case .message(let reply, id) = step.event, reply.term == view.term, reply.acknowledgedIndex == match {
-      violation.origin = "why \(id) acknowledged index \(match) in its \(reply.kind)"
-    }
-    throw violation
   }
 
   /// Rule 7.
@@ -204,17 +200,6 @@ extension LogRules {
       return matches.sorted()[(matches.count - 1) / 2]
     }
     return perGroup.min() ?? .zero
-  }
-}
-
-extension Message {
-  /// The index through which a reply says that its sender's log matches the leader's.
-  fileprivate var acknowledgedIndex: Index? {
-    switch self {
-    case .appendEntriesReply(let reply): if case .matched(let index) = reply.outcome { index } else { nil }
-    case .installSnapshotReply(let reply): if case .installed(let index) = reply.outcome { index } else { nil }
-    default: nil
-    }
   }
 }
 

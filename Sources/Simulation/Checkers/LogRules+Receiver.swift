@@ -108,13 +108,13 @@ extension LogRules {
           missingRefusal(of: request.term, in: step, "reported a conflict") ?? """
             \(id) has no entry at \(request.previous). Expected it to report a conflict at that position, but it \
             reported one at \(position).
-            """, advice: staleAdvice(for: request.term, in: step) ?? replyAdvice)
+            """, advice: replyAdvice)
         try conventions.require(
           hint.index <= request.previous.index && logs[id.number - 1].holds(hint), .convention(.followerProgress),
           missingRefusal(of: request.term, in: step, "reported a conflict") ?? """
             \(id) has no entry at \(request.previous). Expected its conflict hint to be an earlier position in its own \
             log, but \(hint) is \(logs[id.number - 1].holds(hint) ? "later" : "not in its log").
-            """, advice: staleAdvice(for: request.term, in: step) ?? replyAdvice)
+            """, advice: replyAdvice)
       case .refused:
         try conventions.require(
           request.term < reply.term, .convention(.replication),
@@ -148,8 +148,7 @@ extension LogRules {
       request.term != term || claimed <= max(verified, request.previous.index, request.commitIndex),
       .safety(.logMatching), explanation)
     try conventions.require(
-      isStored && claimed <= verified, .convention(.logMatching), explanation,
-      advice: staleAdvice(for: request.term, in: step))
+      isStored && claimed <= verified, .convention(.logMatching), explanation)
     guard isStored else { return }
     try conventions.require(
       // Committed entries match every leader's log.
@@ -178,12 +177,6 @@ extension LogRules {
       """
   }
 
-  /// Returns the advice that goes with `missingRefusal`, or nil if `term` is not older than the server's.
-  func staleAdvice(for term: Term, in step: Step) -> String? {
-    guard let after = step.after, term < after.term else { return nil }
-    return Property.staleTerm.advice
-  }
-
   /// Step 5 in Figure 2: the commit index advances to the minimum of leaderCommit and the request's last index.
   private func checkCommitted(
     by request: AppendEntries, _ isStored: Bool, _ verified: Index, _ change: LogChange, in step: Step
@@ -202,7 +195,6 @@ extension LogRules {
         || after.intValue <= change.kept && committed.starts(with: logs[id.number - 1].prefix(after.intValue)),
       .safety(.stateMachineSafety), explanation)
     try conventions.require(
-      false, .convention(.replication), explanation,
-      advice: after < before || after > expected ? Property.commitIndex.advice : nil)
+      false, .convention(.replication), explanation)
   }
 }

@@ -240,7 +240,7 @@ extension LogRules {
             Expected it to reply \
             \(isDone ? "`installed(through: \(last.index))`" : "with the number of bytes received"), but it replied \
             `installed(through: \(index))`.
-            """, advice: staleAdvice(for: chunk.term, in: step))
+            """)
       case .received(let position, let bytes):
         try conventions.require(
           !isDone, .convention(.installation),
@@ -253,7 +253,7 @@ extension LogRules {
           missingRefusal(of: chunk.term, in: step, "reported \(bytes) bytes received") ?? """
             Expected \(id) to report \(count) contiguous bytes of the snapshot through \(last), but it reported \
             \(bytes) bytes of the snapshot through \(position).
-            """, advice: staleAdvice(for: chunk.term, in: step))
+            """)
       }
     }
   }

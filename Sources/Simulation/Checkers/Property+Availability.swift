@@ -7,10 +7,6 @@ extension Property {
       Before it starts an election, a server checks that a quorum would vote for it. It skips that check only in a \
       leadership transfer, or if it refused a candidate with an outdated log in this term. A PreVote request does not \
       change the term of either server, and does not affect the receiver's vote or timers.
-      """,
-    advice: """
-      Which servers would vote for this server right now, and in which term? Does the PreVote request change any \
-      state?
       """)
 
   /// A leader without a quorum steps down.
@@ -19,8 +15,7 @@ extension Property {
     meaning: """
       A leader that receives no replies from a quorum for a whole period becomes a follower in the same term. Only \
       replies from the current period count, and a joint configuration requires majorities of both C_old and C_new.
-      """,
-    advice: "Which servers have replied since the current period began, and which of those replies count?")
+      """)
 
   /// A leader hands over to another server.
   public static let leadershipTransfer = Property(
@@ -29,9 +24,6 @@ extension Property {
       During a transfer, the leader accepts no commands, brings the target's log up to date, and tells the target to \
       start an election immediately. If the target has not taken over within an election timeout, the leader resumes \
       normal operation.
-      """,
-    advice: """
-      When may the leader send TimeoutNow, what may it accept during the transfer, and when does the transfer end?
       """)
 
   /// Learners do not count toward a quorum.
@@ -40,7 +32,6 @@ extension Property {
     meaning: """
       A learner receives the log but never counts toward a majority. A membership change can promote it to a voter.
       """,
-    advice: "In which configuration is the server a learner, and which servers must agree to the change?",
     remark: "Raft does not require learners; this course chooses to support them.")
 
   /// A leader limits uncommitted and unacknowledged data.
@@ -49,6 +40,5 @@ extension Property {
     meaning: """
       A leader defers commands while its uncommitted entries exceed a size limit, and resumes accepting commands as \
       entries are committed. It also limits how much it sends to a follower before the follower replies.
-      """,
-    advice: "When does the byte count increase, and when does it decrease? Which reply frees space in the window?")
+      """)
 }

@@ -8,9 +8,6 @@ extension Property {
       This holds because a leader creates at most one entry per index in its term, and a follower appends entries only \
       if the preceding entry matches the leader's.
       """,
-    advice: """
-      Compare the logs by index and term. Where do they first differ, and which code added or removed that entry?
-      """,
     remark: """
       Storing the whole request is a convention: etcd's followers answer a request that starts below their commit \
       index without storing it.
@@ -19,8 +16,7 @@ extension Property {
   /// A leader only appends to its log.
   public static let leaderAppendOnly = Property(
     "Leader Append-Only", "§5.3, Figure 3", kind: .safety,
-    meaning: "A leader never overwrites or deletes entries in its log. It only appends entries with its own term.",
-    advice: "Which code changes the log while the server is the leader?")
+    meaning: "A leader never overwrites or deletes entries in its log. It only appends entries with its own term.")
 
   /// Every later leader has all committed entries.
   public static let leaderCompleteness = Property(
@@ -29,8 +25,7 @@ extension Property {
       An entry that is committed in one term is in the log of every leader of a later term. A leader therefore \
       commits an entry only if a majority stores it and it is from the current term, or if it precedes such an entry \
       (§5.4.2).
-      """,
-    advice: "Which servers store the entry, and which term is it from? Could a server without it be elected?")
+      """)
 
   /// All state machines apply the same entry at each index.
   public static let stateMachineSafety = Property(
@@ -38,10 +33,6 @@ extension Property {
     meaning: """
       If a server has applied an entry at an index, no server ever applies a different entry at that index. Each \
       server applies committed entries in order, once each.
-      """,
-    advice: """
-      Which entries does the server consider committed, and do they match the leader's? Which entries has it already \
-      applied?
       """)
 
   /// The commit index is monotonic and within the log.
@@ -49,10 +40,6 @@ extension Property {
     "The commit index increases monotonically", "Figure 2, volatile state on all servers", kind: .safety,
     meaning: """
       The commit index never decreases while a server is running, and never exceeds the index of its last log entry.
-      """,
-    advice: """
-      Check every assignment to the commit index. What if the message is stale, or the log is shorter than the \
-      leader's?
       """,
     remark: "A lower commit index is harmless as long as no entry is applied twice.")
 
@@ -64,10 +51,6 @@ extension Property {
       and lowers it only if the follower has lost acknowledged entries. nextIndex is greater than matchIndex, and at \
       most one past the leader's last index.
       """,
-    advice: """
-      Did the leader set this value when it was elected, or on a reply? Could that reply be stale, or from an earlier \
-      term?
-      """,
     remark: "Only a matchIndex that is too high is unsafe. Other wrong values delay replication.")
 
   /// Replies can be matched to requests.
@@ -77,7 +60,6 @@ extension Property {
       A leader gives each AppendEntries and InstallSnapshot request a higher number than its previous request to the \
       same server. A reply carries the number of its request.
       """,
-    advice: "Check every place that creates a request or a reply. Which number does it use?",
     remark: "etcd has no request numbers; it compares log indexes.")
 
   /// Acknowledged entries are not lost.
@@ -86,10 +68,6 @@ extension Property {
     meaning: """
       A follower keeps the entries that it has acknowledged, even across crashes, until a leader of a later term \
       replaces them.
-      """,
-    advice: """
-      What did the log contain when the server last replied? Did a message, a crash or a restart change it since \
-      then?
       """)
 
   /// Entries are replicated, committed and applied.
@@ -98,10 +76,6 @@ extension Property {
     meaning: """
       The leader sends its entries to all followers, and commits an entry from its own term once a majority stores \
       it. Every server then learns the commit index and applies the entry.
-      """,
-    advice: """
-      Trace one entry from the leader's log to the followers' logs, then to the commit index, then to every state \
-      machine. Which step is missing?
       """,
     remark: """
       How soon that happens is a convention. A heartbeat may carry a lower commit index than the leader has, as in \
@@ -115,6 +89,5 @@ extension Property {
       A leader appends a client's command to its log and returns the entry's position. Any other server refuses the \
       command and names the leader, if it knows one.
       """,
-    advice: "What does the server return as a leader, as a follower, and when it knows no leader?",
     remark: "etcd's followers forward commands to the leader instead.")
 }

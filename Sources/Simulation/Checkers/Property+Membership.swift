@@ -8,10 +8,6 @@ extension Property {
       the previous configuration applies again. If the log contains no configuration, the server uses the one in its \
       snapshot, or its initial configuration if it has no snapshot.
       """,
-    advice: """
-      When does a configuration entry take effect, and when is it undone? Which configuration applies after a \
-      snapshot or a restart?
-      """,
     remark: """
       This is the paper's design. etcd switches configurations when the entry is applied, and needs further rules to \
       stay safe.
@@ -24,7 +20,6 @@ extension Property {
       A leader appends a configuration only after the previous one is committed, and after it has committed an entry \
       from its own term.
       """,
-    advice: "Which entries does the leader know to be committed at this point, and which terms are they from?",
     remark: """
       Joint consensus is safe even before the leader commits an entry from its own term, but this course requires that \
       for both joint consensus and single-server changes.
@@ -37,8 +32,7 @@ extension Property {
       C_old is followed by C_old,new, which requires majorities of both the old and the new configuration. The leader \
       then appends C_new exactly once. C_new may directly follow C_old only if a single server is added or removed \
       (thesis §4.1).
-      """,
-    advice: "Which configuration is in effect, and which may follow it?")
+      """)
 
   /// Which servers may start elections.
   public static let candidacy = Property(
@@ -46,8 +40,7 @@ extension Property {
     meaning: """
       A server starts an election only if it is a voter in a configuration that may still be in effect: the last one \
       known to be committed, or a later one in its log.
-      """,
-    advice: "Is the server still waiting to be added? If it was removed, is the removal committed?")
+      """)
 
   /// A removed leader steps down.
   public static let removedLeader = Property(
@@ -56,7 +49,6 @@ extension Property {
       A leader that is not in C_new remains leader until C_new is committed, without counting itself in majorities. \
       It then becomes a follower in the same term.
       """,
-    advice: "When does the leader step down, and which servers can be elected at that point?",
     remark: "Safety requires that the leader not count itself, but does not depend on when it steps down.")
 
   /// Servers with a live leader ignore candidates.
@@ -68,9 +60,6 @@ extension Property {
       From lesson 7 on, the rule also covers PreVote. The target of a leadership transfer is ignored only by a server \
       with no configuration and no entries.
       """,
-    advice: """
-      When does stickiness start, and when does it end? Which messages may change the server's state in between?
-      """,
     remark: "Lesson 8's leases are safe only with this rule.")
 
   /// An accepted change finishes or is aborted.
@@ -79,6 +68,5 @@ extension Property {
     meaning: """
       Once a leader accepts a change, it either completes the change or reports that the change was aborted. New \
       servers catch up before they vote, and the cluster keeps committing commands meanwhile.
-      """,
-    advice: "What is the next step of the change, what is it waiting for, and what if that never happens?")
+      """)
 }

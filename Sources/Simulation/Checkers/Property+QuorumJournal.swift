@@ -6,8 +6,7 @@ extension Property {
     meaning: """
       A journal node grants an epoch at most once, and a writer uses an epoch only after a majority has granted it to \
       that writer.
-      """,
-    advice: "Was an epoch granted twice, or did the writer count a refusal, a duplicate or an old reply as a grant?"
+      """
   ).of("the quorum journal")
 
   /// A node keeps its promise.
@@ -16,16 +15,14 @@ extension Property {
     meaning: """
       Once a journal node has granted an epoch or executed a request from it, the node never executes a request from \
       an older epoch, even after a crash.
-      """,
-    advice: "Which requests raise the promise, which ones check it, and is it on disk before the node replies?"
+      """
   ).of("the quorum journal")
 
   /// Finalized copies are equal.
   public static let finalizedSegments = Property(
     "Finalized segments", "HDFS-3077", kind: .safety,
     meaning:
-      "All finalized copies of a segment are equal, a finalized copy never changes, and no two segments overlap.",
-    advice: "What did the node check before it finalized its copy, and which copy did the last recovery choose?"
+      "All finalized copies of a segment are equal, a finalized copy never changes, and no two segments overlap."
   ).of("the quorum journal")
 
   /// Acknowledged edits are never lost.
@@ -34,8 +31,7 @@ extension Property {
     meaning: """
       An edit that a writer has acknowledged is stored on a majority of the journal nodes. Every copy of its segment \
       that is finalized or from a later epoch contains it, so it survives every later recovery.
-      """,
-    advice: "Which nodes stored the edit, and which later request removed it or chose a copy without it?"
+      """
   ).of("the quorum journal")
 
   /// Recovery is a round of Paxos.
@@ -45,8 +41,7 @@ extension Property {
       A new writer recovers the last segment that has edits. Among a majority's copies it prefers a finalized one, \
       then the one from the latest epoch, and then the longest. Nodes accept that copy atomically, and the next segment \
       starts only after a majority has finalized it.
-      """,
-    advice: "Which copies did the majority report, and from which epochs?"
+      """
   ).of("the quorum journal")
 
   /// A reader sees every acknowledged edit.
@@ -55,8 +50,7 @@ extension Property {
     meaning: """
       A read returns consecutive segments from index 1, of which only the last may be unfinalized. They contain every \
       edit that was acknowledged before the read began.
-      """,
-    advice: "No single node needs to have every segment. Which copy of each segment did the reader take?"
+      """
   ).of("the quorum journal")
 
   /// A node replies as the protocol specifies.
@@ -66,7 +60,6 @@ extension Property {
       A journal node executes a request that fits its copy of the segment, and otherwise replies that it is out of \
       sync. A duplicate request changes nothing.
       """,
-    advice: "Compare the request with the node's copy: its first index, its epoch, its state and its length.",
     remark: "Most of these checks also protect safety. Hadoop detects late requests with serial numbers instead."
   ).of("the quorum journal")
 
@@ -76,7 +69,6 @@ extension Property {
     meaning: """
       The newest writer's commands succeed while a majority responds and is in sync. A node that missed a batch \
       gets no more batches until the next segment. A writer that loses its majority stops.
-      """,
-    advice: "Which request did the writer send last, to which nodes, and what did they reply?"
+      """
   ).of("the quorum journal")
 }

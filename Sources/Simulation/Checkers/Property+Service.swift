@@ -6,17 +6,12 @@ extension Property {
     meaning: """
       Each call appears to take effect at one instant between its invocation and its response, so that one sequential \
       order of all calls explains every result.
-      """,
-    advice: """
-      Which server returned this result? Was the command committed by then, and executed only once? How did the \
-      server know that its state was current?
       """)
 
   /// Retries are deduplicated.
   public static let exactlyOnce = Property(
     "Exactly-once execution", "§8, thesis §6.3", kind: .safety,
-    meaning: "A command is executed once, no matter how often its request arrives or appears in the log.",
-    advice: "Trace the session and the sequence number. Where are they looked up, and when is the result stored?")
+    meaning: "A command is executed once, no matter how often its request arrives or appears in the log.")
 
   /// All servers agree on which sessions exist.
   public static let sessions = Property(
@@ -26,10 +21,6 @@ extension Property {
       sessions. Every server expires the same sessions at the same point in the log. A command for an unknown session \
       is not executed. Its outcome is unknown (`expired`), because an earlier copy may have been executed.
       """,
-    advice: """
-      Compare the session's last use with the log time and the limits. The sessions may depend only on the log \
-      entries: their timestamps, their limits and their order.
-      """,
     remark: "The expiry policy is specific to this course.")
 
   /// A retry repeats the original request.
@@ -38,10 +29,6 @@ extension Property {
     meaning: """
       A client that gets no response retries with the same session, sequence number and command. It reports success \
       or failure only if it knows the outcome.
-      """,
-    advice: """
-      What changes between retries, and what changes between calls? What does the client know when it reports an \
-      outcome?
       """)
 
   /// Clients back off.
@@ -50,8 +37,7 @@ extension Property {
     meaning: """
       A client doubles its timeout with each attempt, up to a limit. The timeout is always picked at random from a \
       range, so that clients do not retry in lockstep.
-      """,
-    advice: "Check both ends of the range: after each attempt, at the limit, and at the start of the next call.")
+      """)
 
   /// Calls finish in bounded time.
   public static let callsComplete = Property(
@@ -59,8 +45,7 @@ extension Property {
     meaning: """
       When a majority of the servers can communicate with each other and with the client, a call completes within \
       seconds.
-      """,
-    advice: "Trace the request. Which server received it last, and which event should have made that server respond?")
+      """)
 
   /// Clients find the leader.
   public static let routes = Property(
@@ -68,8 +53,7 @@ extension Property {
     meaning: """
       A client sends its requests to the leader. If it does not know the leader, it tries the members of the newest \
       configuration that it has seen. A wrong leader hint causes only a temporary delay.
-      """,
-    advice: "What does the response say about the leader and the members, and how does the client use that?")
+      """)
 
   /// A client gets the result of its own entry.
   public static let ownEntry = Property(
@@ -77,10 +61,6 @@ extension Property {
     meaning: """
       A client receives the result of a log entry only if that entry has the same index and term as the one created \
       for its request.
-      """,
-    advice: """
-      What happens to a pending request when the leader is deposed and another leader's entry is committed at its \
-      index?
       """)
 
   /// Snapshots contain the sessions.
@@ -89,14 +69,12 @@ extension Property {
     meaning: """
       A server that restores a snapshot behaves as if it had applied every entry in the snapshot. In particular, it \
       still detects duplicate requests.
-      """,
-    advice: "Does the snapshot contain all of the state machine's state, and all of the sessions' state?")
+      """)
 
   /// The key-value store's commands.
   public static let store = Property(
     "The store", "lesson 6", kind: .courseChoice,
-    meaning: "Get, put, append, delete and compare-and-swap behave as documented.",
-    advice: "Compare your code with the documentation of `StoreCommand` and `StoreResult`.")
+    meaning: "Get, put, append, delete and compare-and-swap behave as documented.")
 
   /// Limits on requests.
   public static let limits = Property(
@@ -104,8 +82,7 @@ extension Property {
     meaning: """
       A server refuses an oversized request with a reason, and does not execute it. A server with too many pending \
       requests responds that it is busy.
-      """,
-    advice: "When is a request refused, when is the server only busy, and what does the client do in each case?")
+      """)
 
   /// The events that a state machine is notified of.
   public static let notifications = Property(
@@ -113,6 +90,5 @@ extension Property {
     meaning: """
       The state machine is notified of leader changes, of each committed configuration, and of snapshots that are \
       saved, loaded or unreadable.
-      """,
-    advice: "Compare the server's state before and after the event.")
+      """)
 }

@@ -6,9 +6,7 @@ extension Property {
     meaning: """
       A group executes gets and writes on a shard only after it has installed the shard, and until it freezes it. \
       Delayed requests and restarts never make it serve the shard again.
-      """,
-    advice:
-      "Which state and version did the slot have when the request was applied, and which request changed them last?"
+      """
   ).of("the sharded store")
 
   /// A shard arrives as it left.
@@ -17,8 +15,7 @@ extension Property {
     meaning: """
       A frozen shard never changes. Its next owner starts with exactly those contents, and keeps them and all later \
       writes until it has handed the shard on in turn.
-      """,
-    advice: "What reached the slot after it was frozen or installed, and what do the encoded contents include?"
+      """
   ).of("the sharded store")
 
   /// Each step of a move waits for the previous one.
@@ -27,8 +24,7 @@ extension Property {
     meaning: """
       A mover freezes a shard only for a map that is pending, installs it only after the freeze, and deletes it only \
       after the install. It finishes the map only when all of its moves are complete.
-      """,
-    advice: "Which moves does the map need, and which of their steps had been confirmed to the mover?"
+      """
   ).of("the sharded store")
 
   /// The directory decides one sequence of maps.
@@ -37,8 +33,7 @@ extension Property {
     meaning: """
       Each version has one map. It becomes pending only after the previous version is current, and current only when a \
       mover finishes that very version.
-      """,
-    advice: "Which maps did the directory have when the request was applied, and which version did the request name?"
+      """
   ).of("the sharded store")
 
   /// Slots and the directory reply as the protocol specifies.
@@ -47,8 +42,7 @@ extension Property {
     meaning: """
       A group's reply tells a mover that a step is done, even if it was done earlier, or that the request is stale or \
       out of place.
-      """,
-    advice: "`ShardRequest` lists the replies to each request, and `ShardReply` defines when each one applies."
+      """
   ).of("the sharded store")
 
   /// Maps follow the administrator's commands.
@@ -57,7 +51,6 @@ extension Property {
     meaning: """
       A new map reflects its command, and an impossible command is refused. After a join or a leave, the groups' \
       numbers of shards differ by at most one, and as few shards as possible have moved.
-      """,
-    advice: "`AdminCommand` defines what each command does to the map, and when it is refused."
+      """
   ).of("the sharded store")
 }

@@ -3,11 +3,7 @@ extension Property {
   /// State is synced before any message depends on it.
   public static let persistBeforeReply = Property(
     "Persistent before responding", "Figure 2 (persistent state)", kind: .safety,
-    meaning: "A server writes and syncs its term, vote and entries before it sends a message that depends on them.",
-    advice: """
-      Read the effects in order. What would be on disk, and what would other servers believe, if the server crashed \
-      after each one?
-      """)
+    meaning: "A server writes and syncs its term, vote and entries before it sends a message that depends on them.")
 
   /// The journal is read back completely.
   public static let recovery = Property(
@@ -15,10 +11,6 @@ extension Property {
     meaning: """
       Recovery reads back exactly what the server wrote to its journal. It truncates an incomplete write at the end, \
       and reports any other damage as an error instead of dropping data.
-      """,
-    advice: """
-      Notes/reference/journal-format.md defines the bytes, the valid order of records, and what counts as an \
-      incomplete write.
       """,
     remark: "The journal format is specific to this course.")
 }
@@ -33,10 +25,6 @@ extension Property {
       entries and the configuration are kept, and the log's base never moves backward. A snapshot is due when the log \
       has grown by the configured amount.
       """,
-    advice: """
-      How far had the state machine applied the log, which entries does the snapshot replace, and how much has the \
-      log grown since?
-      """,
     remark: "The policy for when to take a snapshot is specific to this course.")
 
   /// A snapshot is installed exactly as it was sent.
@@ -47,10 +35,6 @@ extension Property {
       one leader, in order and without duplicates. The complete snapshot replaces the follower's log, unless that log \
       already contains the snapshot's last entry.
       """,
-    advice: """
-      Which chunk is this, and from which snapshot? Figure 13 lists the fields of a chunk and the receiver's eight \
-      steps.
-      """,
     remark: "This course sends snapshots in chunks, whereas etcd's raft sends a snapshot as one message.")
 
   /// When a leader sends its snapshot.
@@ -60,10 +44,6 @@ extension Property {
       A leader sends its snapshot to a follower if and only if the follower's next entry has been compacted. \
       Heartbeats and other transfers continue meanwhile. The leader temporarily keeps the entries that follow the \
       snapshot, and sends them afterward.
-      """,
-    advice: """
-      Compare each follower's nextIndex with the base of the leader's log. Which followers are receiving a snapshot, \
-      and what happened to the last chunk?
       """)
 
   /// A snapshot is sent at the follower's pace.
@@ -72,8 +52,5 @@ extension Property {
     meaning: """
       At most one chunk of a snapshot is in flight. The leader sends the next chunk when the follower reports how \
       many bytes it has, and retries with backoff if there is no reply. A late or duplicate reply has no effect.
-      """,
-    advice: """
-      After this reply or heartbeat, at which offset does the next chunk start, and how long does the leader wait?
       """)
 }

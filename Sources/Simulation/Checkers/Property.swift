@@ -16,25 +16,22 @@ public struct Property: Hashable, Sendable {
   public let kind: Kind?
   /// What must hold, in a sentence or two.
   public let meaning: String
-  /// How to look for the bug. It has to fit every lesson and every way to violate the rule.
-  public let advice: String
   /// A qualification of `kind`, such as where this course is stricter than safety requires.
   public let remark: String?
   /// The protocol that the rule belongs to.
   private var protocolName = "Raft"
 
   /// Creates an unclassified rule.
-  public init(_ name: String, _ section: String, meaning: String, advice: String) {
-    self.init(name, section, kind: nil, meaning: meaning, advice: advice)
+  public init(_ name: String, _ section: String, meaning: String) {
+    self.init(name, section, kind: nil, meaning: meaning)
   }
 
   /// Creates a rule.
-  public init(_ name: String, _ section: String, kind: Kind?, meaning: String, advice: String, remark: String? = nil) {
+  public init(_ name: String, _ section: String, kind: Kind?, meaning: String, remark: String? = nil) {
     self.name = name
     self.section = section
     self.kind = kind
     self.meaning = meaning
-    self.advice = advice
     self.remark = remark
   }
 
@@ -65,49 +62,34 @@ extension Property {
     meaning: """
       A quorum is more than half of the voters, so any two quorums overlap. A joint configuration requires majorities \
       of both C_old and C_new.
-      """,
-    advice: "Count only voters, and count C_old and C_new separately. How many servers are a majority of four?")
+      """)
 
   /// At most one leader per term.
   public static let electionSafety = Property(
     "Election Safety", "§5.2, Figure 3", kind: .safety,
-    meaning: "At most one leader can be elected in a given term.",
-    advice: """
-      Trace the votes in that term. Was a vote counted twice or carried over from another term, did a server vote \
-      twice, or was the quorum too small?
-      """)
+    meaning: "At most one leader can be elected in a given term.")
 
   /// One vote per server and term.
   public static let oneVote = Property(
     "One vote per term", "§5.2, Figure 2", kind: .safety,
     meaning: """
       A server votes for at most one candidate in a term, including itself, and remembers that vote after a crash.
-      """,
-    advice: """
-      Check every assignment to the vote. Only a new term clears it, only starting an election or granting a vote \
-      sets it, and a restart must restore it.
       """)
 
   /// Terms never decrease.
   public static let monotonicTerms = Property(
     "Terms increase monotonically", "§5.1", kind: .safety,
-    meaning: "A server's term never decreases, even across crashes.",
-    advice: """
-      Check every assignment to the term. A server may only adopt a higher term from a message, increment its term for \
-      an election, or restore its saved term at startup.
-      """)
+    meaning: "A server's term never decreases, even across crashes.")
 
   /// A higher term makes any server a follower.
   public static let termRule = Property(
     "Newer terms are adopted", "§5.1, Figure 2 (All Servers)", kind: .safety,
-    meaning: "A server that receives a request or reply with a higher term becomes a follower in that term.",
-    advice: "Trace this message through your code. Where is its term compared with the server's own?")
+    meaning: "A server that receives a request or reply with a higher term becomes a follower in that term.")
 
   /// Requests from older terms are refused.
   public static let staleTerm = Property(
     "Older terms are refused", "§5.1, Figure 2 (Receiver implementation, 1)", kind: .safety,
     meaning: "A server refuses a request from an older term, and replies with its own term.",
-    advice: "Is the request's term compared with the server's term before the request has any other effect?",
     remark: "The reply is a convention: etcd ignores a vote request from an older term.")
 
   /// Messages carry the sender's current term.
@@ -116,8 +98,7 @@ extension Property {
     meaning: """
       Every message carries its sender's current term. If an event changes the term, messages sent for that event \
       carry the new term.
-      """,
-    advice: "Is the message created before or after the server adopts a higher term?")
+      """)
 
   /// The conditions for granting a vote.
   public static let voteRule = Property(
@@ -125,10 +106,6 @@ extension Property {
     meaning: """
       In its current term, a server grants its vote to the first candidate whose log is at least as up-to-date as its \
       own.
-      """,
-    advice: """
-      Compare your code with the RequestVote RPC in Figure 2. Check the term, the existing vote and the last log \
-      entries.
       """,
     remark: "Refusing a vote is always safe. This course also requires a server to grant it when the conditions hold.")
 
@@ -139,7 +116,6 @@ extension Property {
       Only candidates send RequestVote, only leaders send heartbeats, and a server changes its role only as shown in \
       Figure 4.
       """,
-    advice: "What was the server's role before this event, what is it now, and which events may change it?",
     remark: """
       Stepping down is always safe. The tests allow it at other times too, for example when a majority rejects a \
       candidate, as in etcd.
@@ -149,14 +125,12 @@ extension Property {
   public static let liveness = Property(
     "Liveness", "§5.2, §5.6", kind: .courseChoice,
     meaning: "When a majority of the servers can communicate, they elect a leader within a few election timeouts.",
-    advice: "Which timer should have expired, or which vote should have been granted or counted?",
     remark: "Any useful implementation must make progress; the time limit is specific to this course.")
 
   /// A healthy leader is not replaced.
   public static let stability = Property(
     "Stability", "§5.2", kind: .courseChoice,
-    meaning: "As long as the leader's heartbeats arrive, no server starts an election.",
-    advice: "Which server missed a heartbeat, and why? Or why did the leader step down?")
+    meaning: "As long as the leader's heartbeats arrive, no server starts an election.")
 
   /// When the election timer restarts.
   public static let electionTimer = Property(
@@ -165,7 +139,6 @@ extension Property {
       A running election timer restarts only when the server hears from the current leader, grants a vote, or starts \
       an election. Each restart picks a new random timeout.
       """,
-    advice: "Check every place that arms or cancels the election timer.",
     remark: "These rules come from the paper and are needed for liveness. etcd counts ticks instead of using timers.")
 
   /// Servers avoid unnecessary messages and writes.
@@ -174,8 +147,7 @@ extension Property {
     meaning: """
       A server sends and writes no more than necessary: one request and one reply per peer for each election, \
       heartbeat, or batch of commands.
-      """,
-    advice: "Which message or write is unnecessary, and which event causes it?")
+      """)
 }
 
 /// Requirements of the test harness.
@@ -184,12 +156,10 @@ extension Property {
   public static let determinism = Property(
     "Determinism", "this course", kind: .courseChoice,
     meaning: "Given the same state and the same event, a server returns the same effects.",
-    advice: "Look for clocks, random numbers, and iteration over a Set or Dictionary.",
     remark: "Replay, search and grading depend on determinism.")
 
   /// A test does not pass vacuously.
   public static let coverage = Property(
     "Coverage", "no vacuous pass", kind: .courseChoice,
-    meaning: "A test passes only if it actually exercises the events that it targets.",
-    advice: "Which rule in this lesson should cause the missing event, and what in your code prevents it?")
+    meaning: "A test passes only if it actually exercises the events that it targets.")
 }

@@ -21,21 +21,20 @@ struct ServiceStates: Sendable {
     // A server that has restarted is compared with its own earlier state.
     let other = owner == id ? "\(owner) before its restart" : "\(owner)"
     let start = max(0, zip(expected, data).prefix { $0 == $1 }.count - 20)
-    var violation =
-      if let (name, first, second) = difference, first != second {
-        Violation(
-          check, "After applying index \(applied), \(name) is \(second) on \(id), but \(first) on \(other).",
-          advice: """
-            Does it depend on how entries are batched, on a clock or on hash order? Does a snapshot restore all of it?
-            """)
-      } else {
-        Violation(
-          check, "The serialized state machines of \(other) and \(id) differ after index \(applied).",
-          advice: "Does it depend on a clock, a random number or hash order? Does a snapshot restore all of its state?",
-          drawing: "\(owner): \(expected.excerpt(from: start))\n\(id): \(data.excerpt(from: start))")
-      }
-    violation.origin = "the replicated state and its encoding, since both servers applied the same entries"
-    throw violation
+    throw
+      if let (name, first, second) = difference, first != second
+    {
+      Violation(
+        check, "After applying index \(applied), \(name) is \(second) on \(id), but \(first) on \(other).",
+        advice: """
+          Does the state depend on how entries are batched, on a clock or on hash order? Does a snapshot restore it?
+          """)
+    } else {
+      Violation(
+        check, "The serialized state machines of \(other) and \(id) differ after index \(applied).",
+        advice: "Does the state depend on a clock, a random number or hash order? Does a snapshot restore all of it?",
+        drawing: "\(owner): \(expected.excerpt(from: start))\n\(id): \(data.excerpt(from: start))")
+    }
   }
 }
 

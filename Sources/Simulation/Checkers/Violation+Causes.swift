@@ -32,26 +32,9 @@ func require(
 }
 
 extension Violation {
-  /// Returns the indices of the trace records that led to the violation, given the index of the offending event.
-  ///
-  /// They are the earlier event that it contradicts, and the event that sent the message it handles. If the offending
-  /// event is a restart, they include the crash and the server's last event before the crash.
-  package func causes(in trace: Trace, of offending: Int) -> [Int] {
-    let earlier = trace.records[..<offending].map { $0.activity }
-    var causes = [conflict.flatMap { conflict in earlier.firstIndex { conflict.isEstablished(by: $0) } }]
-    switch trace.records[offending].activity {
-    case .met(.message(let message, let sender), let id):
-      causes.append(
-        earlier.lastIndex {
-          guard case .sent(let envelope) = $0 else { return false }
-          return envelope.message == message && envelope.sender == sender && envelope.receiver == id
-        })
-    case .met(.boot, let id):
-      causes.append(earlier.lastIndex(of: .crashed(id)))
-      causes.append(earlier.lastIndex { if case .met(_, id) = $0 { true } else { false } })
-    default: break
-    }
-    return causes.compactMap { $0 }
+  /// Returns the index of the earlier record that the offending event contradicts, if the rule is about two events.
+  package func contradicted(in records: ArraySlice<Trace.Record>) -> Int? {
+    conflict.flatMap { conflict in records.firstIndex { conflict.isEstablished(by: $0.activity) } }
   }
 }
 

@@ -9,8 +9,8 @@ public struct Violation: Error, Hashable {
   public package(set) var category: Check.Category
   /// The expected and the actual behavior, in a sentence or two.
   public let explanation: String
-  /// Advice on where to look for the bug. It starts with the offending event, if there is one.
-  public var advice: String { advice(replacingDefault: property.advice) }
+  /// What to examine, if the failed check knows more than its explanation says.
+  public let advice: String?
   /// A text diagram of the violation, if any.
   public let drawing: String?
   /// The calls that show that a history is not linearizable.
@@ -19,10 +19,8 @@ public struct Violation: Error, Hashable {
   public package(set) var moment: Instant?
   /// The earlier event that the offending one conflicts with, if the rule is about two events.
   var conflict: ConflictingEvent?
-  /// Where to look for the bug. It is the offending event, unless that only revealed the bug.
-  var origin: String?
-  /// The advice of this particular check, which takes the place of the property's.
-  private let customAdvice: String?
+  /// The client that got a wrong result.
+  package var client: ClientID?
   package var site: CheckSite
   /// What the check covers, if the title of its test does not describe it.
   package var checkTitle: String?
@@ -39,7 +37,7 @@ public struct Violation: Error, Hashable {
       Check(inferredFrom: property), explanation, advice: advice, drawing: drawing, at: moment, file: file, line: line)
   }
 
-  /// Creates a violation. If `advice` is nil, the property's advice is used.
+  /// Creates a violation.
   public init(
     _ check: Check, _ explanation: String, advice: String? = nil, drawing: String? = nil, at moment: Instant? = nil,
     file: StaticString = #filePath, line: Int = #line
@@ -47,7 +45,7 @@ public struct Violation: Error, Hashable {
     property = check.property
     category = check.category
     self.explanation = explanation
-    customAdvice = advice
+    self.advice = advice
     self.drawing = drawing
     self.moment = moment
     site = CheckSite(file: file, line: line)
@@ -65,43 +63,20 @@ public struct Violation: Error, Hashable {
   /// Returns a copy of the violation that is attributed to the given step.
   func caused(by step: Step) -> Violation {
     var copy = self
-    copy.origin = origin ?? step.activityDescription
     copy.moment = step.time
     return copy
-  }
-
-  /// Returns the advice, with `fallback` in place of the property's. It is empty if there is nothing to advise.
-  package func advice(replacingDefault fallback: String) -> String {
-    [origin.map { "\($0)." } ?? "", customAdvice ?? fallback].filter { !$0.isEmpty }.joined(separator: " ")
   }
 }
 
 extension Violation: CustomStringConvertible {
   /// The rule, the explanation, any diagram and the advice, on separate lines.
   public var description: String {
-    [title, explanation, drawing, advice.isEmpty ? nil : "Where to look: \(advice)"].compactMap { $0 }
+    [title, explanation, drawing, advice.map { "Where to look: \($0)" }].compactMap { $0 }
       .joined(separator: "\n")
   }
 }
 
-extension Step {
-  /// A phrase that follows "Where to look:", such as "how S2 handles S1's AppendEntries".
-  fileprivate var activityDescription: String {
-    switch event {
-    case .boot: "what \(server) persisted, and how it recovers that state"
-    case .message(let message, let sender): "how \(server) handles \(sender)'s \(message.kind)"
-    case .request(_, let client): "how \(server) handles \(client)'s request"
-    case .timer(let timer): "what \(server) does when its \(timer) timer expires"
-    case .proposal: "how \(server) handles a client's command"
-    case .snapshot: "how \(server) handles a snapshot from its state machine"
-    case .change, .reset, .transfer: "how \(server) handles an administrator's request"
-    case .resumption: "what \(server) does after its disk has synced"
-    case .crash: "what \(server) did before it crashed"
-    }
-  }
-}
-
-/// Throws a violation unless `condition` is true. If `advice` is nil, the property's advice is used.
+/// Throws a violation unless `condition` is true.
 @inlinable
 public func require(
   _ condition: Bool, _ check: @autoclosure () -> Check, _ explanation: @autoclosure () -> String,

@@ -19,8 +19,27 @@ extension Counterexample {
     }
   }
 
+  /// Tells the conflict in its clients' words, such as `C1 wrote "old" to a, and then read no value from a.`
+  package var narration: String {
+    // If the closest order has no write, a read may have seen one that is still under way.
+    let write = lastWrite ?? operations.lastIndex { !model.isRead($0.input, answering: $0.output) }
+    let conflict = conflict.union([write ?? stuck]).sorted().map { operations[$0] }
+    var story = ""
+    for (position, operation) in conflict.enumerated() {
+      let previous = position > 0 ? conflict[position - 1] : nil
+      if let previous { story += previous.response ?? .max < operation.invocation ? ", and then " : ", and meanwhile " }
+      if previous?.client != operation.client { story += "C\(operation.client) " }
+      story += model.narrate(operation.input, answering: operation.output)
+    }
+    guard operations.count > conflict.count, lastWrite != nil else {
+      return "\(story). No order of the calls explains that."
+    }
+    let closest = model.describe(state, for: operations[stuck].input)
+    return "\(story). No order of the \(operations.count) calls explains that; in the closest, \(closest)."
+  }
+
   /// The operation that produced the state at the dead end.
-  var lastWrite: Int? { order.last { !model.isRead(operations[$0].input, answering: operations[$0].output) } }
+  private var lastWrite: Int? { order.last { !model.isRead(operations[$0].input, answering: operations[$0].output) } }
 
   /// The operations without a valid position, and those that fixed the state which contradicts them.
   private var conflict: Set<Int> {

@@ -23,7 +23,7 @@ public struct Counterexample<Model: SequentialModel>: Sendable {
   public let stuck: Int
   private let open: [Int]
   /// The state after `order`.
-  private let state: Model.State
+  let state: Model.State
   let model: Model
 
   /// Creates a counterexample from a prefix that ends with the response of `responding`, a dead end of the failed
@@ -65,12 +65,8 @@ public struct Counterexample<Model: SequentialModel>: Sendable {
 
 extension Counterexample: CustomStringConvertible {
   /// A one-sentence explanation of why the prefix is not linearizable.
-  public var description: String { explanation(namingLastWrite: false) }
-
-  /// The same sentence, which can also name the write that the offending operation contradicts.
-  package func explanation(namingLastWrite: Bool) -> String {
-    let cause = namingLastWrite ? lastWrite.map { " after \(name(of: $0))" } : nil
-    let contradiction = (attempts.first?.contradiction ?? "") + (cause ?? "")
+  public var description: String {
+    let contradiction = attempts.first?.contradiction ?? ""
     let reason =
       stuck == responding ? contradiction : "it leaves no valid position for \(name(of: stuck)) (\(contradiction))"
     let all =

@@ -130,7 +130,7 @@ extension KeyValueModel {
       case .put(_, let value): "put \(key) \(quoted(for: value))"
       case .append(_, let value): "append \(key) \(quoted(for: value))"
       case .delete: "delete \(key)"
-      case .compareAndSwap(_, let old, let new): "swap \(key) \(quoted(for: old)) for \(quoted(for: new))"
+      case .compareAndSwap(_, let old, let new): "swap \(key) \(old.map(quoted) ?? "nothing") for \(quoted(for: new))"
       }
     return switch (input, output) {
     case (_, nil): "\(call) → ?"
@@ -143,12 +143,27 @@ extension KeyValueModel {
     }
   }
 
+  /// Returns what a client did.
+  public func narrate(_ input: Input, answering output: Output?) -> String {
+    let key = input.key.escaped
+    return switch (input, output) {
+    case (.get, .value(let value)?): "read \(quoted(for: value)) from \(key)"
+    case (.put(_, let value), .done?): "wrote \(quoted(for: value)) to \(key)"
+    case (.append(_, let value), .done?): "appended \(quoted(for: value)) to \(key)"
+    case (.delete, .done?): "deleted \(key)"
+    case (.compareAndSwap(_, let old, let new), .swapped(let isDone)?):
+      "\(isDone ? "changed" : "failed to change") \(key) from \(quoted(for: old)) to \(quoted(for: new))"
+    case (_, nil): "asked to \(describe(input, answering: nil).dropLast(" → ?".count))"
+    default: "called \(describe(input, answering: output))"
+    }
+  }
+
   /// Describes the value of the operation's key.
   public func describe(_ state: State, for input: Input) -> String {
     "\(input.key.escaped) is \(state[input.key].map { quoted(for: $0) } ?? "missing")"
   }
 
-  private func quoted(for value: String?) -> String { value.map { "\"\($0.escaped)\"" } ?? "nothing" }
+  private func quoted(for value: String?) -> String { value.map { "\"\($0.escaped)\"" } ?? "no value" }
 }
 
 extension String {

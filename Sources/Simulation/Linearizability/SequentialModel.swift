@@ -48,6 +48,9 @@ public protocol SequentialModel: Sendable {
   /// Returns a short description of an operation and its output.
   func describe(_ input: Input, answering output: Output?) -> String
 
+  /// Returns what a client did, in a phrase that follows its name, such as `wrote "1" to x`.
+  func narrate(_ input: Input, answering output: Output?) -> String
+
   /// Returns a short description of the state that is relevant to an operation.
   func describe(_ state: State, for input: Input) -> String
 
@@ -69,6 +72,11 @@ extension SequentialModel {
 
   /// By default, every operation may enable every output.
   public func enables(_ operation: Input, _ output: Output, of input: Input) -> Bool { true }
+
+  /// By default, the phrase quotes the operation's description.
+  public func narrate(_ input: Input, answering output: Output?) -> String {
+    "called \(describe(input, answering: output))"
+  }
 
   /// By default, a state is assumed to own no heap memory.
   public func size(of state: State) -> Int { MemoryLayout<State>.stride }

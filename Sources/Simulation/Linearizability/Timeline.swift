@@ -2,8 +2,8 @@
 ///
 ///     C1  ├──────────┤             put x "1"                       1
 ///     C2       ├──────────────┤    get x → "1"                     2
-///     C1                  ├──────┤ get x → nothing                 ✗
-///     next get x → nothing: x is "1"
+///     C1                  ├──────┤ get x → no value                ✗
+///     next get x → no value: x is "1"
 struct Timeline<Model: SequentialModel> {
   private let excerpt: Excerpt<Model>
   private let width: Int

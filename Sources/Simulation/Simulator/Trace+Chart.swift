@@ -25,9 +25,9 @@ extension Trace {
   /// The minimum number of consecutive heartbeats and replies that are collapsed into one line.
   private static let minCollapsed = 6
 
-  /// Marks heartbeats and replies that add no information. A first loss, a refusal, a new acknowledgment and the final
-  /// record are never marked, because they may explain a failure.
-  static func markingIdle(_ records: [Record]) -> [(record: Record, isIdle: Bool)] {
+  /// Marks heartbeats and replies that add no information. A first loss, a refusal, a new acknowledgment, the final
+  /// record and one that has an effect are never marked, because they may explain a failure.
+  package static func markingIdle(_ records: [Record]) -> [(record: Record, isIdle: Bool)] {
     var matched: [ServerID: Index] = [:]
     var unreachable: Set<ServerID> = []
     func isIdle(_ activity: Activity) -> Bool {
@@ -40,7 +40,11 @@ extension Trace {
       default: return activity.isHeartbeat
       }
     }
-    return records.indices.map { (records[$0], isIdle(records[$0].activity) && $0 < records.count - 1) }
+    return records.indices.map { index in
+      let reactions = records[(index + 1)...].prefix { !$0.activity.isEvent }
+      let hasEffect = records[index].activity.isEvent && reactions.contains { $0.activity.isEffect }
+      return (records[index], isIdle(records[index].activity) && !hasEffect && index < records.count - 1)
+    }
   }
 
   /// Replaces each long sequence of idle records with a summary.
@@ -68,7 +72,7 @@ extension Trace {
 
 extension Trace.Activity {
   /// Whether a chart shows the record. Send events and timer changes appear only in the full trace.
-  var isShownInChart: Bool {
+  package var isShownInChart: Bool {
     switch self {
     case .sent, .started, .stopped, .clientMessageSent, .retryStarted, .retryStopped: false
     default: true

@@ -18,16 +18,33 @@ extension Trace {
   /// Describes the records after the first `count`. Each line describes one event and the resulting changes.
   public func transcript(after count: Int = 0, with details: Details) -> [String] {
     var lines: [String] = []
+    // The latest event, and its line. A hidden event gets a line only if it has an effect to show.
+    var event: (activity: Activity, line: Int?)?
     // The subject of the previous effect. Further effects of the same server omit it.
     var name = " "
-    for record in records.dropFirst(count) where record.activity.isIncluded(details) {
-      let text = chart.text(for: record.activity)
-      if record.activity.isEffect, let last = lines.popLast() {
-        lines.append(text.hasPrefix(name) ? "\(last), \(text.dropFirst(name.count))" : "\(last); \(text)")
-      } else {
-        lines.append(text)
+    for activity in records.dropFirst(count).map({ $0.activity }) {
+      if activity.isEvent {
+        event = (activity, activity.isIncluded(details) ? lines.count : nil)
+        name = " "
       }
-      name = record.activity.isEffect ? text.prefix { $0 != " " } + " " : " "
+      guard activity.isIncluded(details) else { continue }
+      let text = chart.text(for: activity)
+      guard activity.isEffect, let (cause, line) = event else {
+        lines.append(text)
+        continue
+      }
+      if let line {
+        lines[line] += text.hasPrefix(name) ? ", \(text.dropFirst(name.count))" : "; \(text)"
+      } else {
+        event?.line = lines.count
+        // The command that forces a timer is shown above the transcript.
+        if case .fired = cause, lines.isEmpty {
+          lines.append(text)
+        } else {
+          lines.append("\(chart.text(for: cause)); \(text)")
+        }
+      }
+      name = text.prefix { $0 != " " } + " "
     }
     return lines
   }
@@ -40,14 +57,6 @@ extension Trace.Activity {
     case .sent, .started, .stopped, .fired, .applied, .clientMessageSent, .retryStarted, .retryStopped: false
     case .wrote, .synced: details.contains(.disks)
     default: true
-    }
-  }
-
-  /// Whether the record describes a server's reaction to an event.
-  var isEffect: Bool {
-    switch self {
-    case .became, .answered, .compacted, .changed, .announced, .restored, .wrote, .synced, .reported: true
-    default: false
     }
   }
 }

@@ -78,7 +78,8 @@ public struct Trace: Sendable {
     public let time: Instant
     /// The event or effect.
     public let activity: Activity
-    /// What became of an applied command, as a suffix for the description.
+    package var label: Label?
+    /// The label, or what became of an applied command, as a suffix for the description.
     var remark = ""
   }
 
@@ -95,6 +96,14 @@ public struct Trace: Sendable {
   package var observer: (@Sendable (Activity?) -> [String])?
   /// Called with the header and all lines so far whenever the columns change. They replace what `echo` has received.
   package var redraw: (@Sendable ([String]) -> Void)?
+  /// Called before each record is added, with its index and its description.
+  package var listener: (@Sendable (Int, Record, String) -> Void)?
+  /// Called when a server or a client has returned from an event.
+  package var didHandle: (@Sendable () -> Void)?
+  /// Called when a test's run has ended.
+  package var didEnd: (@Sendable () -> Void)?
+  /// Set it to label what a test did.
+  package var labels: TestLabels?
   /// Set it to show whether each applied command was executed or skipped.
   package var replicas: ReplicaObserver?
   var recorder: ScheduleRecorder?
@@ -125,7 +134,7 @@ public struct Trace: Sendable {
   package var schedule: Schedule { recorder?.schedule ?? [] }
 
   /// The prefix of a note that contains a line of output from the code under test.
-  package static let printPrefix = "print: "
+  static let printPrefix = "print: "
 
   /// Updates the number of clients in the chart.
   mutating func setClients(_ count: Int) {
@@ -159,6 +168,7 @@ public struct Trace: Sendable {
   mutating func willDeliver(_ number: Int) {
     recording?.arriving = number
     recorder?.arriving = number
+    labels?.arriving = number
   }
 
   mutating func add(_ activity: Activity, noteData: RecordData? = nil, at time: Instant) {
@@ -177,20 +187,54 @@ public struct Trace: Sendable {
   }
 
   private mutating func append(_ activity: Activity, noteData: RecordData? = nil, at time: Instant) {
-    recording?.add(activity, noteData: noteData, at: time, in: chart)
-    guard !discardsRecords else { return }
-    var record = Record(time: time, activity: activity)
+    var record = Record(time: time, activity: activity, label: labels?.label(for: activity, at: time))
+    // The description of a fired timer already has the label.
+    if case .fired = activity {} else { record.remark = record.label?.description ?? "" }
     if case .applied(_, let index, let id) = activity, let outcome = replicas?.takeOutcome(at: index, of: id) {
       record.remark = " (\(outcome))"
     }
+    listener?(records.count, record, text(for: activity) + record.remark)
+    recording?.add(activity, label: record.label, noteData: noteData, at: time, in: chart)
+    guard !discardsRecords else { return }
     records.append(record)
     let line = chart.line(for: record)
     digest.add(line)
     echo?(line)
   }
+
+  /// Describes the next record. An applied entry does not repeat the request that its event has delivered.
+  private func text(for activity: Activity) -> String {
+    guard case .applied(let entry, let index, let id) = activity,
+      case .met(.request(let request, _), _)? = records.last(where: { $0.activity.isEvent })?.activity,
+      chart.wording.decoder.loggedRequest(entry) == Request(number: request.number, request.call)
+    else { return chart.text(for: activity) + activity.configurations }
+    return "\(id) applies it at \(entry.term).\(index)"
+  }
 }
 
 extension Trace.Activity {
+  /// Whether a server or client is about to handle an event, or a server crashes.
+  package var isEvent: Bool {
+    switch self {
+    case .met, .fired, .called, .responded, .retried, .crashed: true
+    default: false
+    }
+  }
+
+  /// Whether the record describes a reaction to the latest event, other than a message or a timer.
+  package var isEffect: Bool {
+    switch self {
+    case .became, .answered, .compacted, .changed, .announced, .applied, .restored, .wrote, .synced, .reported: true
+    default: false
+    }
+  }
+
+  /// The line of output, if the record is a note that contains one.
+  package var printedLine: String? {
+    guard case .noted(let description) = self, description.hasPrefix(Trace.printPrefix) else { return nil }
+    return String(description.dropFirst(Trace.printPrefix.count))
+  }
+
   /// Whether a server or a client runs right after this record.
   fileprivate var startsHandler: Bool { if case .crashed = self { false } else { isEvent } }
 

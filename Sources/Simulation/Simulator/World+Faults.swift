@@ -86,7 +86,7 @@ extension World {
 
   /// Replaces the disk of a server that is down.
   public mutating func setDisk(_ image: DiskImage, of id: ServerID) {
-    observeScriptedInput?("the contents of \(id)'s disk", now)
+    recordScriptedDisk("the contents of \(id)'s disk")
     machines[id.position].disk = MemoryDisk(image)
   }
 

@@ -10,7 +10,7 @@ extension World {
 
   /// Modifies the disk of a server that is down.
   public mutating func changeDisk(of id: ServerID, _ change: (inout MemoryDisk) -> Void) {
-    observeScriptedInput?("a part of \(id)'s disk", now)
+    recordScriptedDisk("a part of \(id)'s disk")
     change(&machines[id.position].disk)
   }
 
@@ -88,10 +88,12 @@ extension World {
   @usableFromInline
   mutating func crash(_ id: ServerID, keeping savedState: PersistentState, unperformed: Int) {
     coverage[.crash] += 1
-    let crash = ScheduledCommand.Crash(
+    var crash = ScheduledCommand.Crash(
       unperformed: unperformed + machines[id.position].unperformed.count, faults: machines[id.position].disk.faults,
       random: random)
+    if let manual { crash.disk = manual.crash?.disk }
     trace?.recorder?.add(crash, of: id, at: now)
+    trace?.labels?.unperformed = crash.unperformed
     if manual == nil {
       machines[id.position].crash(keeping: savedState, &random)
     } else {

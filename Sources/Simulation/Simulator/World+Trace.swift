@@ -38,7 +38,9 @@ extension World {
   @usableFromInline
   mutating func endHandler() {
     observeHandler?(false)
-    if isRecorded { trace?.recording?.addCounters() }
+    guard isTraced else { return }
+    trace?.recording?.addCounters()
+    trace?.didHandle?()
   }
 
   /// Records that a server's term, vote or role changed.
@@ -62,6 +64,12 @@ extension World {
   /// Records the reply to an administrator.
   mutating func record(_ answer: ChangeAnswer, of id: ServerID) {
     trace?.add(.changed(answer, id), at: now)
+  }
+
+  /// Reports that a test has written a server's disk.
+  mutating func recordScriptedDisk(_ description: String) {
+    observeScriptedInput?(description, now)
+    if trace?.labels != nil { note("the test writes \(description)") }
   }
 
   /// Adds a note to the trace.

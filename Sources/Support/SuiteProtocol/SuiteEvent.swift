@@ -26,10 +26,6 @@ package struct SuiteEvent: Equatable {
     /// The last output of the code under test in the first run.
     case printed(String)
     case failed(Failure)
-    /// The main events of a traced run that passed.
-    case timeline([Diagnosis.Event])
-    /// The coverage counters that a test case incremented.
-    case executed([Int])
     /// The coverage counters that were still increasing when the watchdog ended the process.
     case spinning([Int])
     /// A progress line for a long test. The last one describes the result.
@@ -42,7 +38,7 @@ package struct SuiteEvent: Equatable {
 
   /// The value of the `event` field.
   package enum Kind: String, Codable {
-    case began, run, scriptedInput, played, printed, failed, timeline, executed, spinning, status, stopped, ended
+    case began, run, scriptedInput, played, printed, failed, spinning, status, stopped, ended
 
     /// Whether a line from `SuiteEvent.line()` is a `began`, `run`, `failed` or `status` event of this kind, without
     /// decoding it. In those four, `event` is the first of the sorted keys, apart from a failure's `category`.
@@ -94,8 +90,6 @@ extension SuiteEvent: Codable {
       let run = failure.run.take() ?? .direct
       // The key must sort after `event`; see `Kind.starts`.
       try write(.failed, failure.diagnosis.map { [.summary: $0] } ?? [:], run, failure)
-    case .timeline(let events): try write(.timeline, [.summary: events])
-    case .executed(let counters): try write(.executed, [.counters: counters])
     case .spinning(let counters): try write(.spinning, [.counters: counters])
     case .status(let text): try write(.status, [.report: text])
     case .stopped(let termination): try write(.stopped, [:], termination)
@@ -120,8 +114,6 @@ extension SuiteEvent: Codable {
       failure.run = run == .direct ? nil : run
       failure.diagnosis = try line.decodeIfPresent(Diagnosis.self, forKey: .summary)
       payload = .failed(failure)
-    case .timeline: payload = try .timeline(read(.summary))
-    case .executed: payload = try .executed(read(.counters))
     case .spinning: payload = try .spinning(read(.counters))
     case .status: payload = try .status(read(.report))
     case .stopped: payload = try .stopped(Termination(from: decoder))
@@ -140,7 +132,7 @@ extension SuiteEvent: Codable {
     case .failed(let failure):
       [failure.run?.servers ?? 0, failure.failing, failure.seedCount, failure.events].map { Double($0) }
     case .ended(let seconds): [seconds]
-    case .scriptedInput, .printed, .timeline, .executed, .spinning, .status, .stopped: []
+    case .scriptedInput, .printed, .spinning, .status, .stopped: []
     }
   }
 }

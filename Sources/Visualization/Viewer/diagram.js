@@ -157,7 +157,7 @@ class Diagram {
 
   mark(event, height) {
     const [line] = event.lines;
-    const isDeparture = event.number === this.run.departure;
+    const isDeparture = event.number === this.run.departure || event.number === this.run.lead?.event;
     const classes = ["event", line.is, this.led.has(event.number) ? "path" : "", isDeparture ? "departure" : ""];
     const border = isDeparture ? `<line x2="100%" y1="${height - closest / 2}" y2="${height - closest / 2}"/>` : "";
     const symbol = this.lanes.includes(event.by) ? Diagram.symbol(line.is, this.x(event.by), height) : "";

@@ -82,7 +82,8 @@ function showRecording(lines) {
   if (linkEvents(viewer)) return;
   const { timeline } = stage.playback;
   if (run.violation) stage.playback.replayTime = Math.max(0, timeline.end - leadUp);
-  if (isHistory || prefersReducedMotion()) viewer.select(run.violation?.event ?? 0);
+  if (run.lead) viewer.select(run.lead.event);
+  else if (isHistory || prefersReducedMotion()) viewer.select(run.violation?.event ?? 0);
   else stage.playback.play(stage.playback.replayTime);
 }
 

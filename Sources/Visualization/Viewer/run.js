@@ -42,6 +42,8 @@ class Run {
     this.requests = new Requests(this);
     // The event that broke a rule, or, beside another run, the first that is not the same.
     this.departure = null;
+    /** @type {{ event: number, text: string } | null} The first moment of a run that did harm. */
+    this.lead = null;
     this.worlds = [];
     this.armed = new Map();
     this.calls = new Map();
@@ -85,6 +87,7 @@ class Run {
     if (line.is === "replay") return void (this.replayCommand = line.command);
     if (line.is === "executed") return void (this.lastHandled(this.events.length - 1).executed = line.paths);
     if (line.is === "counters") return;
+    if (line.is === "moments") return this.markMoments(line);
     if (line.at !== undefined) this.now = line.at;
     if (!impersonal.has(line.is)) this.actor = line.by ??= this.actor;
     this.complete(line);
@@ -103,6 +106,13 @@ class Run {
     if (line.is === "links") this.servers.forEach(name => this.turn(name, event));
     else if (line.role || line.is === "crash") this.turn(line.by, event);
     else if (line.is === "call" || line.is === "return") this.callTurn(line, event);
+  }
+
+  /** @param {{ first: number, harm: number, text: string }} line */
+  markMoments({ first, harm, text }) {
+    const events = this.events.filter(({ lines: [{ is }] }) => handled.has(is) || is === "crash");
+    this.lead = { event: events[first - 1].number, text };
+    this.departure = events[harm - 1].number;
   }
 
   /**

@@ -26,6 +26,8 @@ class Viewer {
     element.addEventListener("click", event => {
       const button = event.target.closest(".controls button[name]");
       if (button) this[button.name]();
+      const moment = event.target.closest("[data-moment]");
+      if (moment) this.jump(Number(moment.dataset.moment));
     });
     this.panel.element.addEventListener("click", event => {
       const button = event.target.closest("[data-answer]");
@@ -95,6 +97,19 @@ class Viewer {
     const details = [violation.section, category].filter(Boolean).join("; ");
     const section = details ? ` (${escaped(details)})` : "";
     verdict.innerHTML = `<strong>${escaped(violation.property)}</strong>${section} ${escaped(violation.text)}`;
+    if (this.run.lead) this.showMoments(verdict);
+  }
+
+  /**
+   * Tells both moments of a run that did harm. Each has a button that selects its event.
+   * @param {Element} verdict
+   */
+  showMoments(verdict) {
+    const { lead, departure } = this.run;
+    const button = (name, event) =>
+      `<button type="button" data-moment="${event}" aria-pressed="${event === this.selected}">${name}</button> `;
+    verdict.innerHTML = `${button("First moment", lead.event)}${escaped(lead.text)}<br>`
+      + button("Harm", departure) + verdict.innerHTML;
   }
 
   // Ways through the run

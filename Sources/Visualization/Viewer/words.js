@@ -36,8 +36,13 @@ class Words {
     }
   }
 
-  /** An event in a line. */
+  /** An event in a line, with what the test did to bring it about. */
   event(event) {
+    const { is, remark = "" } = event.lines[0];
+    return this.plainEvent(event) + (is === "lose" ? "" : remark);
+  }
+
+  plainEvent(event) {
     const [line] = event.lines;
     switch (line.is) {
       case "start": return `${line.by} starts`;
@@ -47,7 +52,9 @@ class Words {
       case "timeout": return `${line.by}’s ${line.timer} timer expires`;
       case "violation": return line.section ? `${line.property} (${line.section}) is violated` : line.property;
       case "event": case "call": case "return": case "note": return line.text;
-      case "lose": return event.lines.length > 1 ? `${event.lines.length} messages are lost` : this.loss(line);
+      case "lose":
+        if (event.lines.length === 1) return this.loss(line);
+        return `${event.lines.length} messages are ${event.lines.every(loss => loss.remark) ? "dropped" + line.remark : "lost"}`;
       default: return `${line.by ?? ""} ${this.effect(line) ?? ""}`.trim();
     }
   }
@@ -77,7 +84,8 @@ class Words {
 
   loss(line) {
     const message = this.run.messages.get(line.n);
-    return message ? `${message.by}’s message to ${message.to} (${this.message(message)}) ${line.text}` : line.text;
+    const text = line.text + (line.remark ?? "");
+    return message ? `${message.by}’s message to ${message.to} (${this.message(message)}) ${text}` : text;
   }
 
   change(line) {

@@ -36,7 +36,6 @@ struct RulePage {
       <h2 id="\(rule.anchor)">\(rule.property.name)</h2>
       <p>\(markdown.inlineMarkup(rule.property.meaning)) <span class="upholds">\(rule.property.section)</span></p>
       <p><em>\(markdown.inlineMarkup(rule.property.classification))</em></p>
-      <p class="upholds">Debugging hint: \(markdown.inlineMarkup(rule.property.advice))</p>
       \(violations)
       \(code)
       """

@@ -222,8 +222,7 @@ struct Logs {
           """
           Expected commit index \(commitIndex) after commit(through: \(index)) on a log with four entries, but got \
           \(log.commitIndex).
-          """,
-          advice: Property.commitIndex.advice)
+          """)
         try require(
           effects.list == indexes.map { Effect.apply(log[$0], at: $0) },
           effects.list.isEmpty ? .progress(.stateMachineSafety) : .safety(.stateMachineSafety),

@@ -76,8 +76,7 @@ struct Rewriting {
           The server crashed after effect \(performedCount) of \(effects.count) of a rewrite. Expected to recover \
           \(isInterrupted ? "the old or the new state" : "the new state"), but got \
           \(recovered == oldState ? "the old state" : recovered.description).
-          """,
-          advice: Property.persistBeforeReply.advice)
+          """)
       }
     }
   }

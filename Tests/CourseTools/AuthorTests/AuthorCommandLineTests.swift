@@ -66,7 +66,7 @@ struct AuthorCommandLineTests {
       ("bugs E01", "lessons are numbered 1 to \(Lesson.all.count)"),
       ("bugs 1 E01 --write", "needs the results of all bugs"),
       ("bugs 1 --check --all", "it cannot be combined with --all"),
-      ("bugs 1 --only E01", "it accepts --check, --all, --write, --shrink, --search, --hints, --sample"),
+      ("bugs 1 --only E01", "it accepts --check, --all, --write, --shrink, --search, --sample"),
       ("mutate", "needs a lesson number"),
       ("bugs 1 --sample 0", "--sample must be K (every Kth bug)"),
       ("bugs 1 --sample 10:10", "(starting at offset k, where k < K), not \"10:10\""),

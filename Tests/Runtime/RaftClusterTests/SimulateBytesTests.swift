@@ -92,6 +92,6 @@ struct SimulateBytesTests {
     #expect(lines.count == 5)
     // The bug adds 1000 to the sum on the leader only.
     #expect(lines[2].hasSuffix("1006") && lines[3].hasSuffix("6") && !lines[3].hasSuffix("1006"))
-    #expect(lines[4].hasPrefix("Where to look: the replicated state and its encoding"))
+    #expect(lines[4].hasPrefix("Where to look: Does the state depend on a clock"))
   }
 }

@@ -26,7 +26,7 @@ struct CounterexampleTests {
     ])
     #expect(
       counterexample.description
-        == "C2's get x → nothing is impossible in every order of the 4 operations so far: x is \"1\".")
+        == "C2's get x → no value is impossible in every order of the 4 operations so far: x is \"1\".")
     #expect(counterexample.operations.map(\.client) == [1, 2, 3, 2])
     #expect(counterexample.order == [0, 1])
     #expect(
@@ -38,8 +38,8 @@ struct CounterexampleTests {
         C1  ├─────────────────────── put x "1" → ?                                     1
         C2      ├────┤               get x → "1"                                       2
         C3               ├────────── append x "2" → ?                                  ·
-        C2                    ├────┤ get x → nothing                                   ✗
-        next get x → nothing: x is "1"
+        C2                    ├────┤ get x → no value                                  ✗
+        next get x → no value: x is "1"
         next append x "2" → ?: no valid order follows from there
         """)
   }

@@ -49,7 +49,7 @@ extension StoryTests {
   }
 
   /// Whether a function is given code, or a hole of this or an earlier lesson. A deliberate bug is this lesson's.
-  private static func origin(of function: SourceFunction, in scenario: ScenarioFile) -> FaultLocator.Origin {
+  private static func origin(of function: SourceFunction, in scenario: ScenarioFile) -> SourceFunction.Origin {
     let path = function.path(in: Checkout.repository.root)
     guard let lesson = Lesson.all.first(where: { path.hasPrefix($0.sourceFolder + "/") }) else {
       return path.hasSuffix("/Lesson\(scenario.lesson).swift") ? .lesson : .given

@@ -289,6 +289,34 @@ struct RunPageTests {
     try runSteps(steps, Self.recording(violation: true))
   }
 
+  @Test("a run that did harm opens at its first moment, marks both, and labels what the test did")
+  func moments() throws {
+    let lines = Mutex<[UInt8]>([])
+    var trace = Trace(servers: 3)
+    trace.labels = TestLabels()
+    trace.recording = Recording(servers: 3) { line in lines.withLock { $0 += line } }
+    var cluster = CheckedCluster<ReplicatingServer>(of: 3, seed: 1, trace: trace)
+    try cluster.startAll()
+    try cluster.fire(.election, of: 1)
+    try cluster.inject(.requestVote(RequestVote(term: 2, last: .origin)), from: 3, to: 2)
+    cluster.dropAll()
+    try cluster.crash(3)
+    try cluster.fire(.election, of: 2)
+    try cluster.crash(1)
+    trace.recording?.fail(property: "Election Safety", section: "§5.2", explanation: "Two lead.", causedAt: cluster.now)
+    trace.recording?.mark(first: 5, harm: 7, explanation: "S2 voted <twice>.")
+    let steps = """
+      expect(text(".verdict").startsWith("First moment S2 voted <twice>.Harm Election Safety"), true, "the verdict");
+      click("[name=sequence]");
+      expect(text(".panel h2").endsWith("S3→S2 (written by the test)"), true, "the first event");
+      expect(count(".departure"), 2, "the marked events");
+      expect(text(".diagram").includes("3 messages are dropped by the test"), true, "the losses");
+      click(".verdict button:last-of-type");
+      expect(text(".panel h2").endsWith("S2’s election timer expires (forced by the test)"), true, "the harm");
+      """
+    try runSteps(steps, String(decoding: lines.withLock { $0 }, as: UTF8.self))
+  }
+
   @Test("when two runs are compared, the first differing effect is highlighted")
   func comparison() throws {
     let lines = try Self.recording()

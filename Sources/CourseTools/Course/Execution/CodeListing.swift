@@ -12,7 +12,7 @@ package struct CodeListing {
     package let line: Int
     /// Where a website shows the function.
     package var address: String?
-    let origin: FaultLocator.Origin
+    let origin: SourceFunction.Origin
     /// The first paragraph of its doc comment.
     let summary: String
     let text: String

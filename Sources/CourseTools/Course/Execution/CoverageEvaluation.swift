@@ -20,10 +20,10 @@ package struct CoverageEvaluation {
   private let sources: TokenizedFiles
   /// Maps each accessor of a property to the last one, whose lines include the others, and a function to itself.
   private var declarations: [SourceFunction: SourceFunction] = [:]
-  private let origin: (SourceFunction) -> FaultLocator.Origin
+  private let origin: (SourceFunction) -> SourceFunction.Origin
 
   package init(
-    of program: InstrumentedProgram, in checkout: Checkout, origin: @escaping (SourceFunction) -> FaultLocator.Origin
+    of program: InstrumentedProgram, in checkout: Checkout, origin: @escaping (SourceFunction) -> SourceFunction.Origin
   ) {
     self.program = program
     self.checkout = checkout

@@ -18,7 +18,7 @@ package struct ExecutedCode: Codable, Equatable, Sendable {
     /// Such as `Election.observe`.
     package let name: String
     let tokens: Range<Int>
-    let origin: FaultLocator.Origin
+    let origin: SourceFunction.Origin
   }
 
   /// An execution path through a function. It combines all calls during one event.

@@ -49,7 +49,7 @@ package struct CounterMap: Sendable {
   var functions: Set<SourceFunction> { Set(owners.compactMap(\.function)) }
 
   /// Returns the function that contains a frame of a backtrace, whose path is relative to `folder`.
-  func function(at frame: CallStack.StackFrame, in folder: URL) -> SourceFunction? {
+  package func function(at frame: CallStack.StackFrame, in folder: URL) -> SourceFunction? {
     owners.compactMap(\.function).first {
       ($0.line...$0.lastLine).contains(frame.line) && $0.path(in: folder) == frame.path
     }

@@ -3,14 +3,26 @@ import Foundation
 
 /// A function, initializer or computed property in a source file. Closures count as part of the function around them.
 package struct SourceFunction: Hashable, Sendable {
+  /// Who wrote a function.
+  package enum Origin: String, Codable, Sendable {
+    /// The student, in the lesson under test.
+    case lesson
+    /// The student, in an earlier lesson.
+    case earlierLesson
+    /// The course.
+    case given
+  }
+
   /// The absolute path of the file.
   package let path: String
   package let name: String
+  /// The name with that of its type, such as `Log.store`.
+  package let qualifiedName: String
   /// The 1-based line of the declaration.
   package let line: Int
   package let lastLine: Int
-  /// The declaration up to the opening brace, and the whole function, both without whitespace.
-  private let header: String
+  private let signature: [String]
+  /// The whole function without whitespace.
   private let code: String
   /// The function as it is written.
   package let text: String
@@ -23,11 +35,12 @@ package struct SourceFunction: Hashable, Sendable {
     self.path = path
     name =
       declaration.tokens.first?.kind == .operatorSymbol && declaration.keyword == "func" ? "operator" : declaration.name
+    qualifiedName = (declaration.owners.suffix(1) + [name]).joined(separator: ".")
     line = declaration.lines.lowerBound
     lastLine = body.upperBound
     text = lines[(line - 1)..<lastLine].joined(separator: "\n")
     code = Self.compact(text)
-    header = String(code.prefix { $0 != "{" }) + "{"
+    signature = declaration.signature
   }
 
   package func hash(into hasher: inout Hasher) {
@@ -41,23 +54,18 @@ package struct SourceFunction: Hashable, Sendable {
   /// Returns whether another version of the file contains this function unchanged, apart from whitespace.
   package func isUnchanged(in text: String) -> Bool { Self.compact(text).containsBytes(code) }
 
-  /// Returns whether the body appears to call another function, judging by its name.
-  func calls(_ other: SourceFunction) -> Bool { String(code.dropFirst(header.count)).containsBytes(other.name + "(") }
-
-  /// Returns the first hole in this function, given the file as it was handed out.
-  package func hole(in original: String) -> String? {
-    let text = Self.compact(original)
-    guard let start = text.byteRanges(of: header).first?.upperBound else { return nil }
-    var depth = 1
-    let body = text[start...].prefix { character in
-      if character == "{" { depth += 1 }
-      if character == "}" { depth -= 1 }
-      return depth > 0
-    }
-    return body.firstMatch(of: /hole\("(\d+\.\d+)"/).map { String($0.1) }
+  /// Returns the holes in this function, given the file as it was handed out.
+  package func holes(in original: String) -> [String] {
+    let tokens = Declaration.cached(in: original).first { $0.hasBody && $0.signature == signature }?.tokens ?? []
+    return tokens.map(\.text).joined().matches(of: /hole\("(\d+\.\d+)"/).map { String($0.1) }
   }
 
   private static func compact(_ text: some StringProtocol) -> String {
     String(decoding: text.utf8.filter { $0 > 0x20 }, as: UTF8.self)
   }
+}
+
+extension Declaration {
+  /// The types around it, and its tokens up to the opening brace.
+  fileprivate var signature: [String] { owners + tokens.prefix { $0 != "{" }.map { String($0.text) } }
 }

@@ -2,6 +2,8 @@
 package struct FailureRank: Comparable {
   /// The run shows harm.
   var isHarm = false
+  /// The run shows an earlier step that led to the harm.
+  var hasLead = false
   /// The failed check concerns safety.
   var isUnsafe = false
   /// The test wrote input of the run. A run of only the student's servers is more convincing.
@@ -17,7 +19,9 @@ package struct FailureRank: Comparable {
   var events = 0
   let servers: Int
 
-  private var penalties: [Bool] { [!isHarm, !isUnsafe, hasScriptedPeer, isHang, isSymptom, isRare, isRandom] }
+  private var penalties: [Bool] {
+    [!isHarm, !hasLead, !isUnsafe, hasScriptedPeer, isHang, isSymptom, isRare, isRandom]
+  }
   private var sortKey: [Int] { penalties.map { $0 ? 1 : 0 } + [events, servers] }
 
   package static func < (one: FailureRank, other: FailureRank) -> Bool {
@@ -33,7 +37,8 @@ extension Failure {
 
   var rank: FailureRank {
     FailureRank(
-      isHarm: category == .safety, isUnsafe: category == .rule || inconclusive == .hole,
+      isHarm: category == .safety, hasLead: diagnosis?.lead != nil,
+      isUnsafe: category == .rule || inconclusive == .hole,
       hasScriptedPeer: scriptedPeer != nil, isHang: seedCount == 0,
       isSymptom: run != nil && Self.symptoms.contains(property),
       isRare: failing < seedCount, isRandom: seedCount > 1,

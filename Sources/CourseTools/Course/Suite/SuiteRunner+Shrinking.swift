@@ -11,14 +11,14 @@ extension SuiteRunner {
     var request = RunRequest(only: result.test, run: original.run)
     request.options.shrinks = true
     request.outputFile = "shrinking.txt"
-    let failures = try runProcess(request).results.first?.failures ?? []
-    guard var shrunk = failures.first(where: { $0.property == original.property && $0.diagnosis?.shrinking != nil }),
-      let index = result.failures.firstIndex(of: original)
+    // A test can fail several times with one seed. This is the failure that a replay shows.
+    guard var shrunk = try runProcess(request).results.first?.shownFailure, shrunk.diagnosis?.shrinking != nil,
+      shrunk.category == original.category
     else { return nil }
     shrunk.failing = original.failing
     shrunk.seedCount = original.seedCount
     var result = result
-    result.failures[index] = shrunk
+    result.failures = [shrunk]
     return result
   }
 }

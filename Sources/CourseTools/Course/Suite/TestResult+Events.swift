@@ -28,8 +28,6 @@ extension TestResult {
       case .scriptedInput(let text): results[test]?.scriptedInput = text
       case .printed(let text): results[test]?.printed = text
       case .failed(let failure): results[test]?.failures.append(failure)
-      case .timeline(let events): results[test]?.timeline = events
-      case .executed(let counters): results[test]?.executed.formUnion(counters)
       case .spinning(let counters): results[test]?.spinning = counters
       case .status(let text): results[test]?.status = text
       case .stopped(let termination): results[test]?.termination = termination

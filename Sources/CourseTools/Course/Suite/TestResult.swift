@@ -23,14 +23,10 @@ package struct TestResult: Codable, Equatable, Sendable {
   package var digests: [String] = []
   /// The last output of the code under test in one of the runs.
   package var printed = ""
-  /// The main events of `lastRun`, if it was traced and passed.
-  package var timeline: [Diagnosis.Event]?
   /// The reason why the test did not finish, if any.
   package var termination: Termination?
   /// Explains the input of the last run, if the test wrote some of it.
   package var scriptedInput: String?
-  /// The coverage counters that the test incremented, if the code under test is instrumented.
-  package var executed: Set<Int> = []
   /// The coverage counters that were still increasing when the test ran out of time or memory.
   package var spinning: [Int] = []
   /// The test's latest status line. For a search, it describes what was covered.
@@ -80,6 +76,9 @@ package struct TestResult: Codable, Equatable, Sendable {
 
   /// The title of the failed check, if it has its own, or else of the test.
   package var shownTitle: String { shownFailure?.title ?? title }
+
+  /// Whether its shown failure is harm.
+  package var showsHarm: Bool { termination == nil && shownFailure?.category == .safety }
 
   /// The holes that its failing runs reached.
   package var holes: Set<String> { Set(failures.flatMap(\.holes)) }

@@ -11,12 +11,10 @@ struct BaselineBuild: Sendable {
   let modules: ModuleBuild
   private let folder: Folder
 
-  /// Updates the copy and builds what its tests import, optionally with coverage counters, or with the search presets
-  /// as the tests.
-  init(_ zoo: Zoo, isInstrumented: Bool = false, isSearch: Bool = false, on terminal: Terminal) throws {
+  /// Updates the copy and builds what its tests import, optionally with the search presets as the tests.
+  init(_ zoo: Zoo, isSearch: Bool = false, on terminal: Terminal) throws {
     folder = zoo.checkout.subfolder(".build/lab/zoo")
     var suite = try SuiteBuild(ofCopy: zoo.copy(), lesson: zoo.lesson, scratch: folder.makeFolder("modules"))
-    if isInstrumented, suite.toolchain.hasCoverageTools { suite.instrumented = zoo.lesson.stack }
     suite.isSearch = isSearch
     self.suite = suite
     modules = try ModuleBuild(

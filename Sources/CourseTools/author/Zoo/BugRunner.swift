@@ -27,7 +27,7 @@ struct BugRunner: Sendable {
     /// Run the tests until one of them fails in a way that settles the verdict.
     case untilSettled
     /// Run all non-randomized tests, and the randomized ones only if the verdict is still unsettled. The reported
-    /// failure and the suspected functions are derived from these results.
+    /// failure is derived from these results.
     case allScripts
     /// Run all randomized tests, and no others.
     case allRandom
@@ -84,13 +84,9 @@ struct BugRunner: Sendable {
     return runRequest
   }
 
-  /// The coverage map of the latest edit. Nil if the build is not instrumented.
-  func counterMap() throws -> CounterMap? { try suiteRunner().counterMap() }
-
   /// The runner of the test executable with the latest edit.
   func suiteRunner() throws -> SuiteRunner {
     var build = try SuiteBuild(ofCopy: baseline.suite.package, lesson: lesson, scratch: compiler.folder.root)
-    build.instrumented = baseline.suite.instrumented
     build.isSearch = baseline.suite.isSearch
     return SuiteRunner(build: build, terminal: .silent, program: program)
   }

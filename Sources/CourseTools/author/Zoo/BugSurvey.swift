@@ -2,12 +2,11 @@ import Console
 import Course
 import KnownBugs
 
-/// `lab bugs --shrink`, `--search` and `--hints`: measures shrinking, search and hints on the known bugs.
+/// `lab bugs --shrink` and `--search`: measures shrinking and search on the known bugs.
 struct BugSurvey {
   enum Metric: String, CaseIterable {
     case shrink = "--shrink"
     case search = "--search"
-    case hints = "--hints"
   }
 
   let metric: Metric
@@ -22,7 +21,6 @@ struct BugSurvey {
     var isFound = false
     /// The lengths of its failing runs after shrinking. A run that cannot be shrunk keeps its length.
     var lengths: [Shrinking] = []
-    var hints: [FaultySolution.Hint] = []
   }
 
   func run() throws -> Bool {
@@ -33,10 +31,6 @@ struct BugSurvey {
     case .search:
       try terminal.printLine(
         "\nThe search finds \(all.count(where: \.isFound)) of \(counted(all.count, "safety bug")).")
-    case .hints:
-      let hints = all.flatMap(\.hints)
-      let counts = FaultySolution.Hint.allCases.map { hint in "\(hint.rawValue) in \(hints.count { $0 == hint })" }
-      try terminal.printLine("\nOf \(counted(hints.count, "step")), the hint points at \(listed(counts)).")
     case .shrink: try terminal.printLine("\n" + Self.summary(of: all.flatMap(\.lengths)))
     }
     return true
@@ -47,9 +41,8 @@ struct BugSurvey {
     let selected: [Bug] = try request.selected(from: try zoo.entries(), of: lesson).map { try $0.bug.get() }
     let bugs = selected.filter(isSurveyed)
     terminal.printStatus("Building the package for lesson \(lesson.number) …")
-    let baseline = try BaselineBuild(zoo, isInstrumented: true, isSearch: metric == .search, on: terminal)
+    let baseline = try BaselineBuild(zoo, isSearch: metric == .search, on: terminal)
     let runners = try baseline.runners(request.jobs, terminal)
-    if metric == .hints { return try repairSolutions(with: selected, in: zoo, runners) }
     let queue = WorkQueue<Bug, Observation>(bugs) { bug, observation in
       if !observation.text.isEmpty {
         try terminal.printLine("\(lesson.number) \(bug.id.padded(to: 4))  \(observation.text)")
@@ -63,16 +56,6 @@ struct BugSurvey {
         return metric == .search ? Self.finding(in: results) : try Self.shrink(results, with: runner.suiteRunner())
       }
     }
-  }
-
-  private func repairSolutions(with bugs: [Bug], in zoo: Zoo, _ runners: [BugRunner]) throws -> [Observation] {
-    let solutions = try FaultySolution.combining(bugs, in: zoo)
-    guard !solutions.isEmpty else { throw CommandError.usage("--hints needs three bugs that are in different holes") }
-    let queue = WorkQueue<FaultySolution, [FaultySolution.Step]>(solutions) { solution, steps in
-      let heading = "\(zoo.lesson.number) \(solution.bugs.map(\.id).joined(separator: " "))"
-      try terminal.printLine(([heading] + steps.map(\.text)).joined(separator: "\n  "))
-    }
-    return try queue.run(with: runners) { try $1.repair(with: &$0) }.map { Observation(hints: $0.map(\.hint)) }
   }
 
   private func isSurveyed(_ bug: Bug) -> Bool {

@@ -57,7 +57,7 @@ struct BugsCommand {
     let zoo = Zoo(lesson: lesson, checkout: context.checkout)
     let bugs = try request.selected(from: try zoo.entries(), of: lesson).map { try $0.bug.get() }
     terminal.printStatus("Building the package for lesson \(lesson.number) …")
-    let baseline = try BaselineBuild(zoo, isInstrumented: request.runsAll, on: terminal)
+    let baseline = try BaselineBuild(zoo, on: terminal)
     let runners = try baseline.runners(request.jobs, terminal)
     let killingTests = KillingTestCache(of: "bugs", in: lesson, of: context.checkout)
     let openForm = try context.checkout.openFormTests(of: lesson)
@@ -106,8 +106,7 @@ struct BugsCommand {
     var evaluation = Evaluation(bug, outcome, isExhaustive: true)
     if case .completed(let results) = outcome {
       evaluation.run = BrokenRun(of: bug, in: results)
-      let shown = try ShownFailure(of: [bug], in: zoo, from: results, runner: runner)
-      evaluation.report = BugReport(of: bug, from: results, shown: shown)
+      evaluation.report = BugReport(of: bug, from: results)
     }
     return evaluation
   }

@@ -30,7 +30,7 @@ extension BugsRequest {
 
   init(parsing rawArguments: ArraySlice<String>) throws {
     let arguments = try Arguments(
-      rawArguments, of: Self.name, flags: ["--check", "--all", "--write", "--shrink", "--search", "--hints"],
+      rawArguments, of: Self.name, flags: ["--check", "--all", "--write", "--shrink", "--search"],
       values: ["--sample", "--jobs", "--format"])
     lessons = try arguments.operands.first.map { [try Lesson.named($0)] } ?? Lesson.all
     only = Array(arguments.operands.dropFirst())

@@ -102,7 +102,7 @@ struct CourseTestRun {
 
   /// Explains a failure that comes from an earlier lab. To find out, it repeats the tests on the reference solutions.
   private func cause(of outcome: TestRun.Outcome) throws -> String? {
-    guard case .graded(let report) = outcome, report.reportedTest?.verdict == .failed else { return nil }
+    guard case .graded(let report) = outcome, report.grade.reportedTest?.verdict == .failed else { return nil }
     let grade = report.grade
     let selection = report.grade.selection
     guard !substitutes(in: selection).isEmpty else { return try selection.earlierFailure(in: checkout) }
@@ -135,7 +135,7 @@ struct CourseTestRun {
     guard case .graded(let report) = outcome else {
       return "\(TestResult.Verdict.failed.label(on: terminal))  \(name)  The code does not compile."
     }
-    let verdict = report.isSuccess ? .passed : report.reportedTest?.verdict ?? .failed
+    let verdict = report.isSuccess ? .passed : report.grade.reportedTest?.verdict ?? .failed
     let tests = counted(report.grade.results.count + report.skippedCount, "test")
     var row = "\(verdict.label(on: terminal))  \(name)  \(report.grade.passed) of \(tests) passed\(report.score)"
     if let own = report.ownTotal { row += "\n        \(own)" }

@@ -1,75 +1,43 @@
 import Console
 import Course
 
-/// The events of a run, one per line, with the decisive ones marked.
+/// The events of a run, about one per row. Each row has the event's number, and its time in milliseconds.
 struct EventList {
-  private let heading: String
-  /// Each event with its formatted lines.
-  private let rows: [(event: Diagnosis.Event, text: String)]
+  let events: [Diagnosis.Event]
+  let terminal: Terminal
 
-  /// Nil if the failure has no simulated run.
-  init?(of failure: Failure, showsSeed: Bool, on terminal: Terminal) {
-    guard let diagnosis = failure.diagnosis, let run = failure.run, !diagnosis.events.isEmpty else { return nil }
-    let seed = showsSeed ? ", seed \(run.seed); \(failure.failing) of \(failure.seedCount) seeds fail" : ""
-    let conditions = "(\(counted(run.servers, "server"))\(seed))"
-    let opening =
-      diagnosis.shrinking.map {
-        let length = $0.to < $0.from ? "was shrunk from \($0.from) events to \($0.to)" : "has \($0.to) events"
-        return "The run \(conditions) \(length); other messages are lost."
-      } ?? "The last events \(conditions)."
-    self.init(diagnosis.events, opening: opening, on: terminal)
+  /// The marked events, and the `limit` most important others. Their numbers show where events are missing.
+  ///
+  /// - Parameter part: selects among those, for a list that is interrupted by text.
+  func text(limit: Int, where part: (Diagnosis.Event) -> Bool = { _ in true }) -> String {
+    events.mostImportant(limit).filter(part).map { text(of: $0, isBrief: true) }.joined(separator: "\n")
   }
 
-  /// Creates a list whose heading begins with the sentence `opening`.
-  init(_ events: [Diagnosis.Event], opening: String, on terminal: Terminal) {
-    let roles = Set(events.map(\.role))
-    let legend =
-      switch (roles.contains(.violation), roles.contains(.cause)) {
-      case (false, _): ""
-      case (true, true): "; > led to the violation at !"
-      case (true, false): "; ! is the violation"
-      }
-    heading = "\(opening) Times are in ms\(legend):".wrapped(to: terminal.reportColumns)
-    let width = events.map(\.time.count).max() ?? 0
-    rows = events.map { ($0, Self.text(of: $0, timeWidth: width, on: terminal)) }
-  }
-
-  /// The marked events, and the last `limit` others; empty if that leaves none.
-  func text(limit: Int) -> String {
-    let unmarked = Set(rows.filter { $0.event.role == .other }.suffix(limit).map(\.event.number))
-    var lines = [heading]
-    var next = 0
-    for (event, text) in rows where event.role != .other || unmarked.contains(event.number) {
-      if event.number > next { lines.append(gap(next..<event.number)) }
-      lines.append(text)
-      next = event.number + 1
+  /// The rows of an event, followed by what it printed.
+  ///
+  /// - Parameter isBrief: whether to show only the end of the output, and only the effects of a long unmarked event.
+  func text(of event: Diagnosis.Event, isBrief: Bool = false) -> String {
+    let marker = [.violation: "!", .lead: ">"][event.importance]
+    let number = (event.number.map(String.init) ?? "").alignedRight(in: "\((events.last?.position ?? 0) + 1)".count)
+    let time = "\(event.milliseconds)".alignedRight(in: "\(events.last?.milliseconds ?? 0)".count)
+    let prefix = "\(marker ?? " ") \(number) \(time)ms  "
+    let width = terminal.reportColumns - prefix.count
+    let isReplaced = isBrief && marker == nil && event.text.count > width && !event.effects.isEmpty
+    let text = isReplaced ? event.effects : event.text
+    let rows = text.count <= width ? prefix + text : text.wrapped(to: terminal.reportColumns, after: prefix)
+    let printed = event.printed.suffix(!isBrief ? .max : marker == nil ? 3 : 6)
+    let output = ((printed.count < event.printed.count ? ["…"] : []) + printed).map {
+      "".padded(to: prefix.count) + "print: \($0.singleLine)".shortened(to: isBrief ? width : .max)
     }
-    return lines.count == 1 ? "" : lines.joined(separator: "\n")
+    let explanation = event.explanation.map { [$0.wrapped(to: terminal.reportColumns)] } ?? []
+    return ([marker == nil ? rows : terminal.styled(rows, .bold)] + output + explanation).joined(separator: "\n")
   }
 
-  /// Returns a placeholder for omitted events, or the event itself if there is only one and it fits on one line.
-  private func gap(_ numbers: Range<Int>) -> String {
-    let only = numbers.count == 1 ? rows.first { $0.event.number == numbers.lowerBound }?.text : nil
-    return only.flatMap { $0.contains("\n") ? nil : $0 } ?? "  … \(numbers.count) more"
-  }
-
-  private static func text(of event: Diagnosis.Event, timeWidth: Int, on terminal: Terminal) -> String {
-    let marker =
-      switch event.role {
-      case .violation: "!"
-      case .cause: ">"
-      case .other: " "
-      }
-    let prefix = "\(marker) \(event.time.alignedRight(in: timeWidth))  "
-    let availableColumns = terminal.reportColumns - prefix.count
-    // One event can apply hundreds of entries.
-    let line = event.text.shortened(to: 2 * availableColumns - 10).wrapped(to: terminal.reportColumns, after: prefix)
-    let printed = event.printed.suffix(event.role == .violation ? 6 : 3)
-    let output = (printed.count < event.printed.count ? ["…"] : []) + printed
-    let styledLine = event.role == .other ? line : terminal.styled(line, .bold)
-    let outputLines = output.map {
-      "".padded(to: prefix.count) + "print: \($0.singleLine)".shortened(to: availableColumns)
+  /// The list as a part of a report, below a heading. It is left out if the report has no room for any event.
+  func element(below heading: String) -> FittedReport.Element {
+    .events { limit in
+      let rows = text(limit: limit)
+      return rows.isEmpty ? "" : "\(heading):".wrapped(to: terminal.reportColumns) + "\n" + rows
     }
-    return ([styledLine] + outputLines).joined(separator: "\n")
   }
 }

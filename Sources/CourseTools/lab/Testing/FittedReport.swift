@@ -4,12 +4,13 @@ import Console
 struct FittedReport {
   /// The optional parts, in the order in which they are dropped.
   enum Part: CaseIterable {
-    case logs, meaning, suites, extras, spacing, advice, drawing, scriptedPeer, events, printed
+    case logs, meaning, locations, suites, extras, spacing, advice, drawing, finding, scriptedPeer, otherFailure,
+      printed
   }
 
   enum Element {
-    /// Text that is dropped with `part`, or never if that is nil.
-    case text(String, Part? = nil)
+    /// Text that is dropped with `part`, or never if that is nil. `otherwise` then takes its place.
+    case text(String, Part? = nil, otherwise: String = "")
     /// A list of events, given the maximum number of unmarked ones.
     case events((_ limit: Int) -> String)
 
@@ -22,23 +23,20 @@ struct FittedReport {
   /// The number of unmarked events that are more important than a part.
   private static func events(before part: Part) -> Int {
     switch part {
-    case .logs, .meaning: 8
-    case .suites, .extras: 4
-    case .spacing: 2
-    case .advice, .drawing, .scriptedPeer, .events, .printed: 0
+    case .otherFailure: 2
+    case .printed: 0
+    default: 6
     }
   }
 
   /// Returns as much of the report as fits.
   func text(fitting height: Int) -> String {
-    var limit = 100
     var omitted: Set<Part> = []
-    for part in Part.allCases {
-      let limits = stride(from: limit, through: Self.events(before: part), by: -1)
+    for part in Part.allCases.map(Optional.init) + [nil] {
+      let limits = stride(from: min(100, height), through: part.map(Self.events) ?? 0, by: -1)
       let texts = limits.lazy.map { paragraphs(events: $0, without: omitted).joined(separator: "\n") }
       if let text = texts.first(where: { terminal.height(of: $0) <= height }) { return text }
-      limit = Self.events(before: part)
-      omitted.insert(part)
+      if let part { omitted.insert(part) }
     }
     return truncated(paragraphs(events: 0, without: omitted), into: height)
   }
@@ -56,10 +54,10 @@ struct FittedReport {
     var lines: [String] = []
     for element in elements {
       switch element {
-      case .text(let text, let part) where !text.isEmpty && part.map(omitted.contains) != true:
-        if part != .spacing { lines.append(text) } else if lines.last?.isEmpty == false { lines.append("") }
-      case .events(let list) where !omitted.contains(.events): lines += [list(limit)].filter { !$0.isEmpty }
-      case .text, .events: break
+      case .text(_, .spacing, _): if !omitted.contains(.spacing), lines.last?.isEmpty == false { lines.append("") }
+      case .text(let text, let part, let shorter):
+        lines += [part.map(omitted.contains) == true ? shorter : text].filter { !$0.isEmpty }
+      case .events(let list): lines += [list(limit)].filter { !$0.isEmpty }
       }
     }
     if lines.last?.isEmpty == true { lines.removeLast() }

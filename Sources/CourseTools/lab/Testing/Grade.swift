@@ -59,6 +59,9 @@ struct Grade {
   /// The test to report. The course's tests come before the student's own, because they are known to be right.
   var reportedTest: TestResult? { reportedTest(among: results) ?? reportedTest(among: ownResults) }
 
+  /// The test whose run shows best how the code does harm.
+  var harmfulTest: TestResult? { results.filter(\.showsHarm).min { $0.rank < $1.rank } }
+
   /// Returns a failed test, or else the first test that needs the next hole and the fewest others.
   private func reportedTest(among results: [TestResult]) -> TestResult? {
     if let failure = results.reportedFailure { return failure }

@@ -10,14 +10,19 @@ struct Replay: Encodable {
   let passed: Bool
   /// Whether the run failed for a reason other than an open hole.
   let breaksRule: Bool
-  /// A header line of server names, followed by one line per event.
+  /// A header line of server names, followed by one line per event or effect.
   private(set) var trace: [String]
+  /// The same run with one line per event.
+  private var events: [Diagnosis.Event]
+  /// What went wrong at the first moment of a run that did harm.
+  private let lead: String?
   /// What the student's code printed in the run.
   let printed: [String]
   let verdict: String
   /// The location of the failed check, unless the verdict includes it.
   let check: String?
   let canShrink: Bool
+  let hasTrapped: Bool
   /// Set if the trace shows a shrunk run.
   let shrinking: Shrinking?
 
@@ -25,7 +30,7 @@ struct Replay: Encodable {
     case lesson, test, run, passed, breaksRule, trace, printed, verdict
   }
 
-  init(lesson: Lesson, result: TestResult, trace: [String], printed: [String] = []) {
+  init(lesson: Lesson, result: TestResult, trace: [String], events: [Diagnosis.Event] = [], printed: [String] = []) {
     self.lesson = lesson.number
     test = result.test
     run = result.lastRun
@@ -38,7 +43,25 @@ struct Replay: Encodable {
     check = run == nil || result.termination != nil ? nil : result.shownFailure?.check
     let diagnosis = result.termination == nil ? result.shownFailure?.diagnosis : nil
     canShrink = diagnosis?.canShrink ?? false
+    hasTrapped = run != nil && result.termination?.kind == .trapped
     shrinking = diagnosis?.shrinking
+    lead = diagnosis?.lead
+    self.events = events
+    if result.termination != nil, let last = events.lastIndex(where: { $0.number != nil }) {
+      self.events[last].importance = .violation
+    }
+    for marked in diagnosis?.events.mostImportant(0) ?? [] where events.indices.contains(marked.position) {
+      self.events[marked.position].importance = marked.importance
+    }
+  }
+
+  /// The rows of all events, with the first moment of a harmful run explained below its event.
+  func rows(on terminal: Terminal) -> [String] {
+    let list = EventList(events: events, terminal: terminal)
+    let first = events.first { $0.importance >= .lead }
+    return events.flatMap { event in
+      [list.text(of: event), event == first ? lead?.wrapped(to: terminal.reportColumns) : nil].compactMap(\.self)
+    }
   }
 
   /// The JSON output, in which only `printed` contains the output of the student's code.
@@ -56,6 +79,7 @@ struct Replay: Encodable {
     if failure.isUnjudged { return "\(run) did not violate any invariant. \(failure.headline)" }
     let holes = "\(failure.holes.count == 1 ? "hole" : "holes") \(listed(failure.holes))"
     let caveat = failure.holes.isEmpty ? "" : " It had reached unfilled \(holes), which may be the cause."
-    return "\(run) failed: \(failure.property) (\(failure.section)): \(failure.headline)\(caveat)"
+    let event = failure.diagnosis?.events.last { $0.importance == .violation }?.number.map { " at event \($0)" } ?? ""
+    return "\(run) failed: \(failure.property) (\(failure.section))\(event): \(failure.headline)\(caveat)"
   }
 }

@@ -40,13 +40,13 @@ struct ReplayCommand: Command {
       try simulated.page?.write(in: context.checkout)
     }
     let replay = simulated.replay
-    var lines = filter.lines(of: replay.trace)
+    var lines = filter == TraceFilter() ? replay.rows(on: context.terminal) : filter.lines(of: replay.trace)
     let lastOutput = replay.printed.dropFirst(replay.trace.count(where: TraceFile.isOutput))
     if !lastOutput.isEmpty { lines += ["", "Your code printed:"] + lastOutput.map { "  \($0)" } }
     if let shrinking = replay.shrinking {
       let message =
-        "This run was shrunk from \(shrinking.from) events to \(shrinking.to), so its timers may expire early or late."
-        + " Add --original to replay all events."
+        "This run was shrunk from \(shrinking.from) events to \(shrinking.to), so its timers may expire early or late,"
+        + " and the messages that it does not deliver are lost. Add --original to replay all events."
       lines += ["", message.wrapped(to: context.terminal.reportColumns)]
     }
     lines += ["", replay.verdict.reflowed(to: context.terminal.reportColumns)]
@@ -82,17 +82,23 @@ struct ReplayCommand: Command {
 
   private func simulateShortest(_ run: Run?, with runner: SuiteRunner) throws -> (replay: Replay, page: RunPage?) {
     let original = try simulate(run, with: runner, shrinks: false)
+    // The trap may have come during a search for harm, whose runs only a post-mortem traces.
+    if original.replay.hasTrapped {
+      return try simulate(original.replay.run, with: runner, shrinks: false, isPostMortem: true)
+    }
     guard shrinks, original.replay.canShrink else { return original }
     // A shorter run may make the code trap, which must not hide the failure that the user asked for.
     let shrunk = try simulate(original.replay.run, with: runner, shrinks: true)
     return shrunk.replay.shrinking == nil ? original : shrunk
   }
 
-  private func simulate(_ run: Run?, with runner: SuiteRunner, shrinks: Bool) throws -> (replay: Replay, page: RunPage?)
-  {
+  private func simulate(_ run: Run?, with runner: SuiteRunner, shrinks: Bool, isPostMortem: Bool = false) throws -> (
+    replay: Replay, page: RunPage?
+  ) {
     var trace = try runner.emptyTrace()
     var runRequest = SuiteRunner.RunRequest(only: test, run: run, trace: trace)
     runRequest.options.shrinks = shrinks
+    runRequest.options.isPostMortem = isPostMortem
     runRequest.options.recordsCounters = !comparesWithReference && !opensPlayer
     let process = try runner.runProcess(runRequest)
     runner.terminal.endProgress()
@@ -109,10 +115,12 @@ struct ReplayCommand: Command {
       trace = try failure.run == nil ? runner.emptyTrace() : trace.appendingPathExtension("\(number)")
       result.lastRun = failure.run
     }
-    let title = "Lesson \(lesson.number), \(test): \(result.shownTitle)"
+    let title = RunPage.title(for: result, in: lesson)
     let lines = try TraceFile.lines(of: trace)
     return (
-      Replay(lesson: lesson, result: result, trace: lines, printed: TraceFile.printed(during: trace)),
+      Replay(
+        lesson: lesson, result: result, trace: lines, events: TraceFile.events(during: trace),
+        printed: TraceFile.printed(during: trace)),
       RunPage(title: title, recordedIn: trace.appendingPathExtension("jsonl"))
     )
   }
@@ -197,7 +205,11 @@ extension ReplayCommand {
     failure. It also writes a web page that shows each server's state after every event, and the lines of your code
     that the event executed.
 
-    A randomized run that violates an invariant is first shrunk to the events that the violation needs.
+    A run that does harm, or a randomized one that violates an invariant, is first shrunk to the events that the
+    violation needs. The violation is marked with !, and the step that led to the harm with >.
+
+    With any of the four filters, the output is a chart that also has sent messages, armed timers and disk writes.
+    `--from 0` shows all of it.
 
       --servers K      replay the run with K servers
       --seed S         replay the run with seed S

@@ -13,22 +13,21 @@ extension Report {
     let run = passed.lastRun.map { Run(servers: passed.sizes.filter { $0 >= 3 }.min() ?? $0.servers, seed: $0.seed) }
     var request = SuiteRunner.RunRequest(only: passed.test, run: run, trace: trace)
     request.outputFile = "first-run.txt"
-    firstRun = try runner.runProcess(request).results.first
+    firstRun = try runner.runProcess(request).results.first.map { ($0, TraceFile.events(during: trace)) }
     let title = "Lesson \(grade.lesson.number), \(passed.test): \(passed.title)"
     try RunPage(title: title, recordedIn: trace.appendingPathExtension("jsonl"))?.write(in: checkout)
   }
 
   /// Takes the place of the next open test; nil if there is no run to show.
   var firstRunElements: [FittedReport.Element]? {
-    guard let firstRun, let run = firstRun.lastRun, let timeline = firstRun.timeline,
+    guard let (result, events) = firstRun, result.passed, let run = result.lastRun,
       let goal = grade.lesson.firstRun?.goal
     else { return nil }
-    let events = EventList(
-      timeline, opening: "A first working cluster: \(goal). These are the main events.", on: terminal)
-    let replay = run.replayCommand(lesson: grade.lesson.number, test: firstRun.test, sourceOption: grade.source.option)
+    let heading = "A first working cluster: \(goal). These are the main events"
     return [
-      .text(finishedHole), .events(events.text(limit:)), .step("Replay", replay), .step("Browser", RunPage.command),
-      .blank, .text(nextHole), hintStep(for: grade.nextHole),
+      .text(finishedHole), EventList(events: events, terminal: terminal).element(below: heading),
+      repetition(of: result, run), .step("Browser", RunPage.command),
+      .blank, .text(nextHole), hintStep(for: grade.nextHole.map { [$0] } ?? []),
     ]
   }
 }

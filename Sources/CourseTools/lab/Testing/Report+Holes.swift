@@ -24,6 +24,6 @@ extension Report {
     guard let number = grade.nextHole else { return "" }
     let location = grade.openHoles.first { $0.number == number }.map { " (\($0.location))" } ?? ""
     return terminal.styled(
-      "Fill hole \(number) \(reportedTest?.verdict == .failed ? "after that" : "first")\(location)", .bold)
+      "Fill hole \(number) \(mainTest?.verdict == .failed ? "after that" : "first")\(location)", .bold)
   }
 }

@@ -14,7 +14,7 @@ extension Report {
 
   /// The first failures besides the reported one, in a line each.
   var otherOwnFailures: String {
-    grade.ownResults.filter { $0.verdict == .failed && $0.test != reportedTest?.test }.prefix(Self.maxOwnFailures)
+    grade.ownResults.filter { $0.verdict == .failed && $0.test != grade.reportedTest?.test }.prefix(Self.maxOwnFailures)
       .map { "  \($0.test): \($0.summary)".shortened(to: terminal.reportColumns) }.joined(separator: "\n")
   }
 }

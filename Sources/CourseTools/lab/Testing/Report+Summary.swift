@@ -15,10 +15,8 @@ extension Report {
       .text(otherOwnFailures, .extras), .text(ownTestErrors.map { terminal.truncating($0.screenful, to: 8) } ?? ""),
       .blank,
     ]
-    // A full screen shortens long paragraphs, but not single lines.
-    let harm = harm.map { FittedReport.Element.text($0) }
-    let body = firstRunElements ?? reportedTest.map(nextStep) ?? success
-    return FittedReport(elements: score + harm + ownTests + body, terminal: terminal).text(fitting: height)
+    let body = firstRunElements ?? mainTest.map(nextStep) ?? success
+    return FittedReport(elements: score + capEvidence + ownTests + body, terminal: terminal).text(fitting: height)
   }
 
   /// The number of passed tests in each suite.
@@ -52,35 +50,33 @@ extension Report {
     ]
   }
 
-  /// The command that gives hints for a hole, or else for the lesson.
-  func hintStep(for hole: String?) -> FittedReport.Element {
-    let lessonTopic = hasHints ? "\(grade.lesson.number)" : nil
-    let topic = areHintsWithheld ? nil : hole ?? lessonTopic
-    return .step("Hint", topic.map { "swift run lab hint \($0)" })
+  /// The command that gives hints for these holes.
+  func hintStep(for holes: [String]) -> FittedReport.Element {
+    guard !areHintsWithheld, let first = holes.first else { return .text("") }
+    let choice = holes.count > 6 ? "a hole in parentheses above" : "one of \(holes.joined(separator: ", "))"
+    return .step("Hint", "swift run lab hint \(holes.count == 1 ? first : "N, for \(choice)")")
   }
 
-  private func nextStep(_ reportedTest: TestResult) -> [FittedReport.Element] {
-    var failure = FailureSummary(
-      result: reportedTest, postMortem: postMortem, suspects: suspects, caller: testLocations.caller(of: reportedTest),
-      isHarmShownElsewhere: !harm.isEmpty, terminal: terminal
-    ).elements
-    failure.append(.text(warningList(limit: 2)))
+  private func nextStep(_ mainTest: TestResult) -> [FittedReport.Element] {
+    let other = otherTest.map { [.blank, summary(of: $0).brief] } ?? []
+    let failure = summary(of: mainTest).elements + other + [.text(warningList(limit: 2))]
+    let hasFailed = mainTest.verdict == .failed
     let steps =
-      reportedTest.verdict == .failed
+      hasFailed
       ? failure + [.blank, .text(nextHole)]
       : [.text(finishedHole), .text(nextHole), .text(suggestion, .advice), .blank] + failure
-    let number = grade.lesson.number
-    let source = grade.source.option
-    let hole = reportedTest.verdict == .failed ? suspects.hole : grade.nextHole
-    let replay = reportedTest.failingRun?.replayCommand(lesson: number, test: reportedTest.test, sourceOption: source)
-    let rerun = "swift run lab test \(number) --only \(reportedTest.test.shellWord)\(seedOptions)\(source)"
-    let hasPage = replay != nil && browserHint != nil && reportedTest.termination == nil
-    let onlyOption = only.map { " --only \($0.shellWord)" } ?? ""
+    // A component test sets up its own state, whereas an event may only reveal what earlier ones did.
+    let component = otherTest.flatMap { $0.kind == .direct ? functions[$0.test]?.holes : nil } ?? []
+    let ran = component.isEmpty ? functions[mainTest.test]?.holes ?? [] : component
+    let holes = hasFailed ? ran : grade.nextHole.map { [$0] } ?? []
+    let hasPage = mainTest.failingRun != nil && browserHint != nil && mainTest.termination == nil
+    let options = (only.map { " --only \($0.shellWord)" } ?? "") + seedOptions + grade.source.option
     return steps + [
-      .blank, hintStep(for: hole),
-      .step(replay == nil ? "Rerun" : "Replay", replay ?? rerun),
+      .blank, hintStep(for: holes), repetition(of: mainTest, mainTest.failingRun),
       .step("Browser", hasPage ? RunPage.command : nil, .extras),
-      .step("Details", "swift run lab test \(number) --verbose\(onlyOption)\(seedOptions)\(source)"),
+      .step(
+        "Details", "swift run lab test \(grade.lesson.number) --verbose\(options)",
+        mainTest.failingRun.map { _ in .advice }),
     ]
   }
 }

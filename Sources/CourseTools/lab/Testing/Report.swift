@@ -4,23 +4,21 @@ import Course
 /// The text output of `lab test`. With `--verbose`, it is a table of results followed by one failure in full.
 struct Report {
   var grade: Grade
-  /// The result of `grade.reportedTest` with a shrunk run, if it could be shrunk.
+  /// `mainTest` with a shrunk run, if it could be shrunk.
   var shrunk: TestResult?
   /// The line that points to the web page of the failing run.
   var browserHint: String?
   /// The crash diagnostics for the reported test, if it terminated its process.
   var postMortem: PostMortem?
-  /// The functions most likely to contain the bug.
-  var suspects = SuspectFunctions()
+  /// The student's functions that ran in the failures of `mainTest` and `otherTest`, by test.
+  var functions: [String: ExecutedFunctions] = [:]
   var testLocations = TestLocations()
   /// The result of the lesson's first run, with its events, if the student has just made it pass.
-  var firstRun: TestResult?
+  var firstRun: (result: TestResult, events: [Diagnosis.Event])?
   /// The compiler's warnings about the code that the student has written.
   var warnings: [CompilerWarning] = []
   /// The errors because of which the student's own tests were left out.
   var ownTestErrors: CompilerOutput?
-  /// Whether `lab hint` covers the code under test.
-  var hasHints = false
   var areHintsWithheld = false
   /// The options that selected the tests and the seeds, for the commands that repeat them.
   var only: String?
@@ -40,12 +38,30 @@ struct Report {
 
   /// The whole report.
   var text: String {
-    paragraphs(
-      [heading, table] + printouts + [total, harm.joined(separator: "\n"), ownTestErrors?.screenful ?? ""] + advice)
+    let cap = FittedReport(elements: capEvidence, terminal: terminal).text(fitting: .max)
+    return paragraphs([heading, table] + printouts + [total, cap, ownTestErrors?.screenful ?? ""] + advice)
   }
 
-  /// The failing test to describe.
-  var reportedTest: TestResult? { shrunk ?? grade.reportedTest }
+  /// The failing test to describe: the one that shows harm, if there is any.
+  var mainTest: TestResult? { shrunk ?? grade.harmfulTest ?? grade.reportedTest }
+
+  /// The test that would be described if there were no harm. It is usually a component test, and nearer to the bug.
+  var otherTest: TestResult? { grade.reportedTest.flatMap { $0.test == mainTest?.test ? nil : $0 } }
+
+  func summary(of result: TestResult) -> FailureSummary {
+    FailureSummary(
+      result: result, postMortem: result.termination == nil ? nil : postMortem,
+      functions: functions[result.test] ?? ExecutedFunctions(), caller: testLocations.caller(of: result),
+      terminal: terminal)
+  }
+
+  /// The command that replays a run of a test, or else repeats the whole test.
+  func repetition(of result: TestResult, _ run: Run?) -> FittedReport.Element {
+    let number = grade.lesson.number
+    let source = grade.source.option
+    return run.map { .step("Replay", $0.replayCommand(lesson: number, test: result.test, sourceOption: source)) }
+      ?? .step("Rerun", "swift run lab test \(number) --only \(result.test.shellWord)\(seedOptions)\(source)")
+  }
 
   var isSuccess: Bool { grade.allResults.allSatisfy(\.passed) && unexplainedFailure == nil && ownTestErrors == nil }
 
@@ -72,17 +88,18 @@ struct Report {
   var score: String { grade.mark.map { ". Mark: \($0.value) of 100 points." } ?? "." }
 
   private var capNotice: String? {
-    grade.mark?.capNotice(citing: evidence?.result.test)?.wrapped(to: terminal.reportColumns)
+    let cited = grade.harmfulTest ?? CapEvidence(of: grade, preferring: mainTest)?.result ?? mainTest
+    return grade.mark?.capNotice(citing: cited?.test)?.wrapped(to: terminal.reportColumns)
   }
 
-  private var evidence: SafetyEvidence? { SafetyEvidence(of: grade, preferring: reportedTest) }
-
-  /// The lines that show the harm that the code does; empty if the reported failure already shows it.
-  var harm: [String] {
-    guard let evidence, reportedTest?.verdict != .failed || !evidence.isShown(by: reportedTest) else { return [] }
-    let sentence = evidence.sentence(within: 4 * terminal.reportColumns - 30).wrapped(to: terminal.reportColumns)
-    return sentence.lines.map(String.init)
-      + [evidence.command(lesson: grade.lesson.number, seedOptions: seedOptions, source: grade.source)]
+  /// The run that caps the mark; empty if `mainTest` already shows it.
+  var capEvidence: [FittedReport.Element] {
+    guard grade.harmfulTest == nil, let evidence = CapEvidence(of: grade, preferring: mainTest),
+      evidence.result.test != mainTest?.test || evidence.failure != nil
+    else { return [] }
+    return [
+      .text(evidence.sentence.wrapped(to: terminal.reportColumns)), repetition(of: evidence.result, evidence.run),
+    ]
   }
 
   // MARK: The table
@@ -131,31 +148,33 @@ struct Report {
 
   // MARK: What to do next
 
+  /// The failures and the next hole to fill, or the next steps if every test passed.
   private var advice: [String] {
-    (grade.reportedTest.map { [others(than: $0)] } ?? []) + mainAdvice
-  }
-
-  /// The reported failure and the next hole to fill, or the next steps if every test passed.
-  private var mainAdvice: [String] {
-    guard let reportedTest else { return next.map { [$0.reflowed(to: terminal.reportColumns)] } ?? [] }
-    let failure = [details(of: reportedTest), warningList(limit: .max)]
-    return reportedTest.verdict == .failed ? failure + [nextHole] : [finishedHole, nextHole, suggestion] + failure
+    guard let mainTest else { return next.map { [$0.reflowed(to: terminal.reportColumns)] } ?? [] }
+    let shown = [mainTest, otherTest].compactMap(\.self)
+    let failures = shown.map(details) + [browserHint ?? "", warningList(limit: .max)]
+    return [others(than: shown)]
+      + (mainTest.verdict == .failed ? failures + [nextHole] : [finishedHole, nextHole, suggestion] + failures)
   }
 
   private func details(of result: TestResult) -> String {
+    guard !result.showsHarm else {
+      let story = summary(of: result).elements + [.blank, repetition(of: result, result.failingRun)]
+      return FittedReport(elements: story, terminal: terminal).text(fitting: .max)
+    }
     let name = "\(result.test): \(result.shownTitle)".wrapped(to: terminal.reportColumns, after: "      ").trimmed
     let title = result.verdict.label(on: terminal) + "  " + terminal.styled(name, .bold)
     let report = result.shownFailure.map { $0.report.isEmpty ? $0.headline : $0.report } ?? ""
     let others = result.otherCases.map { "(\($0))" } ?? ""
-    let crashReport = result.termination == nil ? "" : postMortem?.text.reflowed(to: terminal.reportColumns) ?? ""
+    let crashReport = result.termination == nil ? "" : postMortem?.text(on: terminal) ?? ""
     let caller = testLocations.caller(of: result).map { "Test: \($0)" } ?? ""
-    return paragraphs([title, caller, report, others, crashReport, browserHint ?? "", suspects.text])
+    return paragraphs([title, caller, report, others, crashReport, functions[result.test]?.list ?? ""])
   }
 
   /// Summarizes the other failures in one line each, up to a limit that keeps the full report on the screen. Tests that
   /// reached open holes are only counted.
-  private func others(than reportedTest: TestResult) -> String {
-    let others = grade.allResults.filter { !$0.passed && $0.test != reportedTest.test }
+  private func others(than described: [TestResult]) -> String {
+    let others = grade.allResults.filter { !$0.passed && !described.map(\.test).contains($0.test) }
     let failed = others.filter { $0.verdict == .failed }
     let shown = failed.prefix(Self.maxOtherFailures)
     let width = shown.map(\.test.count).max() ?? 0

@@ -4,7 +4,7 @@ import Course
 /// The student's labs as they were handed out, which tell what the student has written.
 struct StarterCode {
   private let lesson: Lesson
-  private let checkout: Checkout
+  let checkout: Checkout
   private let texts: [String: String]
 
   init(of grade: Grade, in checkout: Checkout) { self.init(of: grade.lesson, own: grade.own, in: checkout) }
@@ -18,7 +18,7 @@ struct StarterCode {
     texts = Dictionary(files.map { ($0.path, $0.text ?? "") }) { first, _ in first }
   }
 
-  func origin(of function: SourceFunction) -> FaultLocator.Origin {
+  func origin(of function: SourceFunction) -> SourceFunction.Origin {
     let path = function.path(in: checkout.root)
     if function.isUnchanged(in: texts[path] ?? "") { return .given }
     return path.hasPrefix(lesson.labFolder + "/") ? .lesson : .earlierLesson
@@ -32,15 +32,17 @@ struct StarterCode {
     return original.lines.contains(line)
   }
 
-  func suspectFunctions(of suspects: Suspects) -> SuspectFunctions {
-    let locations = suspects.functions.map {
-      SuspectFunctions.FunctionLocation(
-        path: $0.path(in: checkout.root), lines: $0.line...$0.lastLine, function: $0.name, hole: hole(of: $0))
+  /// Returns the functions that the student has written, each once, with their holes.
+  func written(among functions: [SourceFunction]) -> [ExecutedFunctions.Function] {
+    functions.reduce(into: []) { written, function in
+      let path = function.path(in: checkout.root)
+      // The accessors of a property start on the same line.
+      let isNew = !written.contains { $0.path == path && $0.lines.lowerBound == function.line }
+      guard isNew, path.hasPrefix("Labs/"), origin(of: function) != .given else { return }
+      written.append(
+        ExecutedFunctions.Function(
+          name: function.qualifiedName, path: path, lines: function.line...function.lastLine,
+          holes: function.holes(in: texts[path] ?? "")))
     }
-    return SuspectFunctions(locations: locations, hole: suspects.hole(hole))
-  }
-
-  private func hole(of function: SourceFunction) -> String? {
-    function.hole(in: texts[function.path(in: checkout.root)] ?? "")
   }
 }

@@ -12,7 +12,7 @@ extension SuiteRunner {
       result.spinning.isEmpty
     {
       return PostMortem(
-        result: result, lesson: build.lesson.number, source: build.source, rerun: .terminated(trace: []))
+        result: result, lesson: build.lesson.number, source: build.source, rerun: .terminated(events: []))
     }
     defer { terminal.endProgress() }
     let trace = try emptyTrace()
@@ -24,7 +24,7 @@ extension SuiteRunner {
     let lines = try TraceFile.lines(of: trace)
     var postMortem = PostMortem(
       result: result, lesson: build.lesson.number, source: build.source,
-      rerun: process.terminatedEarly ? .terminated(trace: lines) : .completed)
+      rerun: process.terminatedEarly ? .terminated(events: TraceFile.events(during: trace)) : .completed)
     postMortem.holes = TraceFile.holes(during: trace)
     postMortem.stack = CallStack(in: process.output, of: build.package.root)
     if let frame = postMortem.stack.testFrame {
@@ -43,7 +43,9 @@ extension SuiteRunner {
   /// Creates an empty trace file, and removes the leftovers of an earlier run.
   func emptyTrace() throws -> URL {
     let trace = build.scratch.appending(path: "trace.txt")
-    for suffix in [".cases", ".holes", ".printed"] { try? FileManager.default.removeItem(atPath: trace.path + suffix) }
+    for suffix in [".cases", ".events", ".holes", ".printed"] {
+      try? FileManager.default.removeItem(atPath: trace.path + suffix)
+    }
     guard FileManager.default.createFile(atPath: trace.path, contents: nil) else {
       throw CommandError.environment("cannot write \(trace.path)")
     }

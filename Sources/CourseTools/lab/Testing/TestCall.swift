@@ -9,7 +9,7 @@ struct TestCall: Equatable {
 
   var text: String {
     func block(_ lines: [String]) -> String { lines.map { "  \($0)" }.joined(separator: "\n") }
-    return block(lines) + (values.isEmpty ? "" : "\n\nwith\n\n\(block(values))")
+    return block(lines) + (values.isEmpty ? "" : "\nwith\n\(block(values))")
   }
 }
 

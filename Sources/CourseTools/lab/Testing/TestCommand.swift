@@ -49,7 +49,7 @@ struct TestCommand: Command {
   private func notes(on outcome: TestRun.Outcome, in checkout: Checkout) throws -> [String] {
     guard case .graded(let report) = outcome else { return try helperAdvice(in: checkout) }
     let earlier =
-      report.reportedTest?.verdict == .failed ? try report.grade.selection.earlierFailure(in: checkout) : nil
+      report.grade.reportedTest?.verdict == .failed ? try report.grade.selection.earlierFailure(in: checkout) : nil
     let grading = source.isOwn ? try checkout.gradingNotices(for: source == .latest ? [] : [lesson]) : []
     let failure = report.unexplainedFailure.map {
       "lab: the test process failed without reporting a reason. Its last output was:\n\($0)"

@@ -98,7 +98,6 @@ struct TestRun {
     if grade.allResults.isEmpty { throw CommandError.failed("all of the selected tests are disabled") }
     return Report(
       grade: grade,
-      hasHints: command.source.isOwn && context.checkout.form(of: lesson, from: command.source) == .guided,
       areHintsWithheld: settings.withholdHints, only: command.only, seedOptions: command.seedOptions,
       skippedCount: outcome.stopReason == nil ? 0 : tests.count - outcome.results.count,
       stoppedEarly: outcome.stopReason != nil,

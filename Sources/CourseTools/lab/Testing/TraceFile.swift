@@ -1,8 +1,18 @@
 import Console
+import Course
 import Foundation
 
-/// Reads the trace files that a suite writes. A trace has one line per event.
+/// Reads the trace files that a suite writes. A trace has one line per event or effect.
 enum TraceFile {
+  /// The condensed form of the trace. Each line in its file replaces the earlier ones from the same position on.
+  static func events(during file: URL) -> [Diagnosis.Event] {
+    let decoder = JSONDecoder()
+    return nonEmptyLines(in: file.path + ".events").reduce(into: []) { events, line in
+      guard let event = try? decoder.decode(Diagnosis.Event.self, from: Data(line.utf8)) else { return }
+      events.replaceSubrange(min(event.position, events.count)..., with: [event])
+    }
+  }
+
   /// The lines that the student's code printed in that run.
   static func printed(during file: URL) -> [String] { nonEmptyLines(in: file.path + ".printed") }
 

@@ -12,7 +12,7 @@ struct TraceFilter: Equatable {
 
   /// Returns the trace's header line and the matching events.
   func lines(of trace: [String]) -> [String] {
-    guard self != TraceFilter(), let header = trace.first else { return trace }
+    guard let header = trace.first else { return trace }
     var isShown = false
     return [header]
       + trace.dropFirst().filter { line in

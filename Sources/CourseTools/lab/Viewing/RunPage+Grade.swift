@@ -15,7 +15,7 @@ extension RunPage {
       let recording = result.shownFailure?.recording
     else { return nil }
     self.init(
-      title: "Lesson \(grade.lesson.number), \(result.test): \(result.shownTitle)",
+      title: Self.title(for: result, in: grade.lesson),
       recordedIn: URL(fileURLWithPath: recording))
     if offersCode, let run = result.shownFailure?.run {
       try offerCode(
@@ -25,6 +25,11 @@ extension RunPage {
       let opening = "\(result.test) also fails. View its run in a browser"
       browserHint = PageOpener.current.announcement(of: Self.path, opening: opening)
     }
+  }
+
+  /// The title of a test's page. The search for harm may have left the scenario that the test's own title describes.
+  static func title(for result: TestResult, in lesson: Lesson) -> String {
+    "Lesson \(lesson.number), \(result.test): \(result.showsHarm ? "A run that does harm" : result.shownTitle)"
   }
 
   /// Writes a page that shows this run next to the reference solution's.

@@ -28,7 +28,7 @@ struct WatchCommand: Command {
     var reported: String?
     while let changed = changes {
       let outcome = try runTests(testRun, first: reported, after: changed, on: context.terminal)
-      if case .graded(let report) = outcome, test.format == .text { reported = report.reportedTest?.test }
+      if case .graded(let report) = outcome, test.format == .text { reported = report.grade.reportedTest?.test }
       isSuccess = outcome?.isSuccess ?? false
       try reportingErrors(on: context.terminal) {
         guard try playCommand?.run(in: context) == true else { return }

@@ -59,10 +59,22 @@ public struct Recording: Sendable {
     write(line.finished())
   }
 
+  /// Records the two moments of a run that did harm. They are 1-based positions among all recorded events.
+  ///
+  /// - Parameter explanation: what went wrong in the first.
+  package func mark(first: Int, harm: Int, explanation: String) {
+    write(JSONLine("moments").with("first", first).with("harm", harm).with("text", explanation).finished())
+  }
+
+  /// Records a comment that is part of no trace.
+  package func add(note: String) { write(JSONLine("note").with("text", note).finished()) }
+
   /// Records an event or effect, using the chart's description. Records that the next state line implies are skipped.
   ///
   /// - Parameter noteData: the data of a note, which the activity has only as text.
-  mutating func add(_ activity: Trace.Activity, noteData: RecordData?, at time: Instant, in chart: Chart) {
+  mutating func add(
+    _ activity: Trace.Activity, label: Trace.Label?, noteData: RecordData?, at time: Instant, in chart: Chart
+  ) {
     if case .crashed(let id) = activity {
       states[id.position] = nil
       marks[id.position] = nil
@@ -71,7 +83,8 @@ public struct Recording: Sendable {
       let isRepeated = lastSent?.text == text && lastSent?.data == data
       add(isRepeated ? line : line.with("text", text).with(data), at: time)
       lastSent = (text, data)
-    } else if let line = activity.line(arriving: arriving, in: chart) {
+    } else if var line = activity.line(arriving: arriving, in: chart) {
+      if let label { line = line.with("remark", label.description) }
       // The data of a numbered message is in the line that sent it.
       let data = noteData ?? (arriving != nil && activity.isReceipt ? nil : RecordData(activity, chart.wording))
       add(line.with(data), at: time)

@@ -21,6 +21,14 @@ extension Simulation {
     return true
   }
 
+  /// Gives the servers the clock rates with which they ended in another simulation.
+  package mutating func adoptClocks(of other: Simulation) {
+    for id in world.servers {
+      let rate = other.world.machines[id.position].clockRate
+      if rate != 1 { world.setClockRate(rate, of: id) }
+    }
+  }
+
   /// Gives a new simulation the clients and the snapshot sizes that a scenario set up in another one.
   package mutating func adoptSetup(of other: Simulation) {
     clients = other.clients.restarted

@@ -31,7 +31,7 @@ package struct ReplicaObserver: Sendable {
     if isBoot { outcomes[id] = nil }
     guard !applied.isEmpty, let before, let after = states[id] else { return }
     let found = before.outcomes(of: applied.compactMap { $0.operation }, leadingTo: after)
-    for (entry, outcome) in zip(applied.filter { $0.operation != nil }, found) {
+    for (entry, outcome) in zip(applied.filter { $0.operation != nil }, found) where !outcome.isEmpty {
       outcomes[id, default: [:]][entry.index] = outcome
     }
   }

@@ -22,7 +22,8 @@ extension ReplicaState {
   /// Describes whether each operation was executed or skipped on the way from this state to `after`.
   ///
   /// The first explanation that leads to `after` wins: what a correct server does, then each single departure from
-  /// that in a small batch, and then executing everything. The result is empty if none does.
+  /// that in a small batch, and then executing everything. The result is empty if none does. A description is empty
+  /// if a new operation changes no value and its client has no record of it, because it may still have been executed.
   package func outcomes(of operations: [Operation], leadingTo after: ReplicaState) -> [String] {
     func explanation(_ isExecuted: (_ position: Int, _ isNew: Bool) -> Bool) -> [String]? {
       var state = self
@@ -30,7 +31,11 @@ extension ReplicaState {
         let last = state.client(operation.client)?.lastRequest ?? 0
         let isNew = operation.number > last && operation.number <= after.client(operation.client)?.lastRequest ?? 0
         let seen = operation.number > last ? nil : "\(operation.client) was at request \(last)"
-        guard isExecuted(position, isNew) else { return seen.map { "skipped, since \($0)" } ?? "skipped" }
+        guard isExecuted(position, isNew) else {
+          let value = state.value(of: operation.key)
+          let leavesNoTrace = after.client(operation.client) != nil && operation.effect(value).value == value
+          return seen.map { "skipped, since \($0)" } ?? (leavesNoTrace ? "" : "skipped")
+        }
         state.execute(operation)
         return seen.map { "executed, although \($0)" } ?? "executed"
       }

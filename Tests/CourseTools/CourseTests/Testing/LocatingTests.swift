@@ -50,10 +50,21 @@ struct LocatingTests {
   @Test("a function is compared with the handed-out file, which also gives its hole")
   func comparesWithOriginal() throws {
     let original =
-      "func outer(_ n: Int) {\n  hole(\"2.3\")\n}\nfunc inner() {\n  print(1)\n}\nfunc a() { hole(\"2.4\") }"
+      "struct Log {\nfunc outer(_ n: Int) {\n  hole(\"2.3\")\n}\nfunc inner() {\n  print(1)\n}\nfunc a() { hole(\"2.4\") }}"
     let outer = try #require(map.function(of: 1))
     let inner = try #require(map.function(of: 4))
-    #expect(!outer.isUnchanged(in: original) && outer.hole(in: original) == "2.3")
-    #expect(inner.isUnchanged(in: original) && inner.hole(in: original) == nil)
+    #expect(!outer.isUnchanged(in: original) && outer.holes(in: original) == ["2.3"])
+    #expect(inner.isUnchanged(in: original) && inner.holes(in: original).isEmpty)
+  }
+
+  @Test("a function has all of its own holes, and none of a namesake in another type")
+  func findsHoles() throws {
+    let solved = "struct A {\n  func f() { a() }\n}\nstruct B {\n  func f() { b() }\n}"
+    let original = solved.replacing("a()", with: #"hole("1.1")"#).replacing("b()", with: #"hole("1.2"); hole("1.3")"#)
+    let map = CounterMap([CounterMap.Record(count: 1, filenames: ["/A.swift"], regions: [[5, 12, 5, 19]])]) { _ in
+      solved
+    }
+    let function = try #require(map.function(of: 0))
+    #expect(function.qualifiedName == "B.f" && function.holes(in: original) == ["1.2", "1.3"])
   }
 }

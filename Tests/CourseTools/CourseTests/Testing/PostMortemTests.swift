@@ -43,17 +43,16 @@ struct PostMortemTests {
 
   @Test("a direct call reports the location, the calling statement and the output")
   func reportsDirectCall() {
-    var postMortem = PostMortem(result: crashedTest(nil), lesson: 2, source: .labs, rerun: .terminated(trace: []))
+    var postMortem = PostMortem(result: crashedTest(nil), lesson: 2, source: .labs, rerun: .terminated(events: []))
     postMortem.stack = CallStack(in: crashOutput, of: URL(filePath: "/p"))
     postMortem.testCall.lines = ["let received = request(&log)"]
     postMortem.printed = ["here"]
     #expect(
-      postMortem.text == """
+      postMortem.text(on: Terminal()) == """
         The run trapped: Index out of range
 
         Location: Log.receive(_:into:) at Labs/2-LogReplication/Log.swift:88
         Called from the test at Tests/2-LogReplication/Logs.swift:212:
-
           let received = request(&log)
 
         Your code printed:
@@ -85,11 +84,10 @@ struct PostMortemTests {
   func reportsSimulatedRun() {
     var postMortem = PostMortem(
       result: crashedTest(Run(servers: 3, seed: 7)), lesson: 2, source: .labs,
-      rerun: .terminated(trace: ["names", "an event"]))
+      rerun: .terminated(events: [Diagnosis.Event(position: 0, number: 1, milliseconds: 5, text: "an event")]))
     postMortem.stack = CallStack(in: crashOutput, of: URL(filePath: "/p"))
-    #expect(
-      postMortem.text.contains("Location: Log.receive(_:into:) at Labs/2-LogReplication/Log.swift:88\n\nThe last"))
-    #expect(postMortem.text.contains("The run stopped during this event:\n\n  an event"))
+    let lines = "Log.swift:88\n\nThe run stopped during the event at !:\n! 1 5ms  an event"
+    #expect(postMortem.text(on: Terminal()).contains(lines))
   }
 
   @Test("open holes, crashes and failed tests are printed as compiler diagnostics")
@@ -101,7 +99,7 @@ struct PostMortemTests {
     let grade = Grade(
       lesson: Lesson.all[1], source: .labs, results: [crashed, unfinished],
       openHoles: [OpenHole(number: "2.1", file: "Labs/2-LogReplication/Log.swift", line: 30)])
-    var postMortem = PostMortem(result: crashed, lesson: 2, source: .labs, rerun: .terminated(trace: []))
+    var postMortem = PostMortem(result: crashed, lesson: 2, source: .labs, rerun: .terminated(events: []))
     postMortem.stack = CallStack(in: crashOutput, of: URL(filePath: "/p"))
     let locations = TestLocations(files: [
       "Tests/2-LogReplication/LongLogs.swift", "Tests/2-LogReplication/Parts/Logs.swift",

@@ -181,32 +181,30 @@ struct ReportTests {
   @Test("a crash is reported with its last event and the command that replays it")
   func reportsCrash() {
     let crashed = result("A/dies", termination: Termination(kind: .trapped, reason: "trapped"))
-    // A trace starts with a heading that names the servers.
-    let trace = ["names"] + (1...30).map { "event \($0)" }
-    let text = PostMortem(result: crashed, lesson: 1, source: .labs, rerun: .terminated(trace: trace)).text
-    #expect(text.contains("The run with 3 servers and seed 7 trapped"))
-    #expect(text.contains("\n\n  names\n  … 5 earlier lines omitted\n  event 6\n"))
-    #expect(text.contains("The run stopped during this event:\n\n  event 30"))
-    #expect(text.hasSuffix("swift run lab replay 1 A/dies --servers 3 --seed 7"))
-    #expect(
-      PostMortem(result: crashed, lesson: 2, source: .allLabs, rerun: .terminated(trace: trace)).text.hasSuffix(
-        "--seed 7 --mine"))
+    let events = (0..<30).map { Diagnosis.Event(position: $0, number: $0 + 1, milliseconds: 0, text: "event") }
+    func text(_ source: CodeSource) -> String {
+      PostMortem(result: crashed, lesson: 1, source: source, rerun: .terminated(events: events)).text(on: Terminal())
+    }
+    #expect(text(.labs).contains("The run with 3 servers and seed 7 trapped"))
+    #expect(text(.labs).contains("the event at !:\n   6 0ms  event\n") && text(.labs).contains("! 30 0ms  event"))
+    #expect(text(.labs).hasSuffix("swift run lab replay 1 A/dies --servers 3 --seed 7"))
+    #expect(text(.allLabs).hasSuffix("--seed 7 --mine"))
   }
 
   @Test("a crash names the unfilled holes that its run had reached")
   func blamesHoles() {
     let crashed = result("A/dies", termination: Termination(kind: .trapped, reason: "trapped"))
-    var postMortem = PostMortem(result: crashed, lesson: 1, source: .labs, rerun: .terminated(trace: []))
-    #expect(!postMortem.text.contains("unfilled"))
+    var postMortem = PostMortem(result: crashed, lesson: 1, source: .labs, rerun: .terminated(events: []))
+    #expect(!postMortem.text(on: Terminal()).contains("unfilled"))
     postMortem.holes = ["1.3"]
-    #expect(postMortem.text.contains("It had reached unfilled hole 1.3, which may be the cause."))
+    #expect(postMortem.text(on: Terminal()).contains("It had reached unfilled hole 1.3, which may be the cause."))
   }
 
   @Test("a crash that does not recur in the same run is reported as nondeterminism")
   func reportsNondeterminism() {
     let crashed = result("A/dies", termination: Termination(kind: .exited, reason: "called exit"))
-    let text = PostMortem(result: crashed, lesson: 1, source: .labs, rerun: .completed).text
-    #expect(text.contains("the code is not deterministic"))
+    let text = PostMortem(result: crashed, lesson: 1, source: .labs, rerun: .completed).text(on: Terminal())
+    #expect(text.replacing("\n", with: " ").contains("the code is not deterministic"))
   }
 
   @Test(

@@ -10,21 +10,29 @@ import Testing
 struct SummaryTests {
   private let lesson = Lesson.all[0]
 
-  /// A report whose failing run has this many events. The second one is a cause, and the last one the violation.
-  private func report(events count: Int, on terminal: Terminal = Terminal(columns: 80)) -> Report {
+  private static func functions(_ place: String, _ holes: String...) -> ExecutedFunctions {
+    let functions = holes.map {
+      ExecutedFunctions.Function(name: "A.f\($0.suffix(1))", path: "Labs/A.swift", lines: 9...20, holes: [$0])
+    }
+    return ExecutedFunctions([ExecutedFunctions.Group(place: place, functions: functions)])
+  }
+
+  /// A report whose harmful run has this many events. The second breaks a rule, and the third is a cause of the last.
+  private func report(
+    events count: Int, besides others: [TestResult] = [], on terminal: Terminal = Terminal(columns: 80)
+  ) -> Report {
     var diagnosis = Diagnosis()
     diagnosis.meaning = "At most one leader."
     diagnosis.advice = "Trace the votes."
+    diagnosis.lead = "First broken rule: Votes. S2 voted twice."
     diagnosis.shrinking = Shrinking(from: 5000, to: count)
-    func role(of event: Int) -> Diagnosis.Event.Role {
-      if event == count - 1 { return .violation }
-      return event == 1 ? .cause : .other
-    }
     diagnosis.events = (0..<count).map {
-      Diagnosis.Event(
-        number: $0, time: "\($0).000", text: "event \($0)", printed: $0 == 1 ? ["hello"] : [],
-        role: role(of: $0))
+      Diagnosis.Event(position: $0, number: $0 + 1, milliseconds: $0, text: "event \($0 + 1)")
     }
+    diagnosis.events[1].printed = ["hello"]
+    diagnosis.events[1].importance = .lead
+    diagnosis.events[2].importance = .cause
+    diagnosis.events[count - 1].importance = .violation
     var failure = Failure(
       run: Run(servers: 3, seed: 7), failing: 2, seedCount: 9, property: "Election Safety", section: "§5.2",
       category: .safety,
@@ -34,12 +42,9 @@ struct SummaryTests {
       TestResult(test: "Votes/good", title: "", points: 1, section: ""),
       TestResult(test: "LongRuns/bad", title: "a title", points: 1, section: "", failures: [failure], sizes: [3]),
     ]
-    let suspects = SuspectFunctions(
-      locations: [.init(path: "Labs/A.swift", lines: 9...20, function: "vote", hole: "1.4")], hole: "1.4")
     return Report(
-      grade: Grade(lesson: lesson, source: .labs, results: results), browserHint: "", suspects: suspects,
-      hasHints: true,
-      terminal: terminal)
+      grade: Grade(lesson: lesson, source: .labs, results: others + results), browserHint: "",
+      functions: ["LongRuns/bad": Self.functions("in event 2", "1.4")], terminal: terminal)
   }
 
   @Test("a rare safety failure is shown before a convention that fails in a short scripted test")
@@ -47,34 +52,33 @@ struct SummaryTests {
     let convention = Failure(property: "Votes", section: "", category: .convention, headline: "", report: "")
     let scriptedTest = TestResult(
       test: "Votes/short", title: "", points: 1, section: "", failures: [convention], sizes: [3])
-    let grade = Grade(lesson: lesson, source: .labs, results: [scriptedTest] + report(events: 3).grade.results)
+    let grade = Grade(lesson: lesson, source: .labs, results: [scriptedTest] + report(events: 4).grade.results)
     #expect(grade.reportedTest?.test == "LongRuns/bad")
   }
 
-  @Test("it has the points, the rule, the events with their output, where to look, and the next commands")
+  @Test("it has the points, both moments of the run, the code that ran in the first, and the next commands")
   func layout() {
     #expect(
-      report(events: 3).summary(fitting: 38) == """
+      report(events: 4).summary(fitting: 38) == """
         Lesson 1, leader election: your files in Labs/1-LeaderElection
           Votes 1/1  LongRuns 0/1
         1 of 2 tests passed, 1 failed.
 
-        FAIL  LongRuns/bad: a title
+        FAIL  LongRuns/bad: 3 servers, shrunk from 5000 events to 4
         Rule: Election Safety (§5.2; safety)
         At most one leader.
 
+          1 0ms  event 1
+        > 2 1ms  event 2
+                 print: hello
+        First broken rule: Votes. S2 voted twice.
+        Your code in event 2:
+          Labs/A.swift:9: A.f4 (hole 1.4)
+          3 2ms  event 3
+        ! 4 3ms  event 4
         Harm: Expected one leader, but there are two.
 
-        The run (3 servers, seed 7; 2 of 9 seeds fail) was shrunk from 5000 events to 3;
-        other messages are lost. Times are in ms; > led to the violation at !:
-          0.000  event 0
-        > 1.000  event 1
-                 print: hello
-        ! 2.000  event 2
-
         Where to look: Trace the votes.
-        Suspects, from the code that this test ran:
-          Labs/A.swift:9: vote (hole 1.4)
 
         Hint:    swift run lab hint 1.4
         Replay:  swift run lab replay 1 LongRuns/bad --servers 3 --seed 7
@@ -83,12 +87,39 @@ struct SummaryTests {
         """)
   }
 
-  @Test("a long run loses the events that did not lead to the violation first, oldest first")
+  @Test("a full screen loses the paths and the advice before the events that connect the two moments")
   func keepsCauses() {
-    let text = report(events: 90).summary(fitting: 38)
-    #expect(text.lines.count == 38)
-    #expect(text.contains(">  1.000  event 1\n") && text.contains("! 89.000"))
-    #expect(text.contains(" more\n  7") && text.contains("event 88") && !text.contains("event 2\n"))
+    let text = report(events: 90).summary(fitting: 16)
+    #expect(text.lines.count == 16 && !text.contains("Labs/A.swift") && !text.contains("Where to look"))
+    #expect(text.contains("Your code in event 2: A.f4 (1.4).\n   3  2ms  event 3\n") && !text.contains("event 4\n"))
+    #expect(text.contains("event 85\n") && text.contains("! 90 89ms"))
+  }
+
+  @Test("a failed component test follows the run, and only its holes get a hint")
+  func componentTest() {
+    let failure = Failure(property: "Votes", section: "", category: .rule, headline: "It granted a vote.", report: "")
+    let component = TestResult(test: "Rules/vote", title: "", points: 1, section: "", failures: [failure])
+    var report = report(events: 90, besides: [component])
+    report.functions["Rules/vote"] = Self.functions("in this check", "1.3", "1.2")
+    let text = report.summary(fitting: 22).replacing("\n", with: " ")
+    #expect(
+      text.contains("Rules/vote also fails. It granted a vote. Your code in this check: A.f3 (1.3), f2 (1.2).")
+    )
+    #expect(text.contains("lab hint N, for one of 1.2, 1.3 "))
+    #expect(report.text.contains("FAIL  LongRuns/bad") && report.text.contains("FAIL  Rules/vote"))
+    report.functions = [:]
+    #expect(!report.summary(fitting: 22).contains("Hint"))
+  }
+
+  @Test("a replay has one row for each event, and marks both moments")
+  func replay() throws {
+    let result = try #require(report(events: 4).mainTest)
+    let events = (0..<4).map { Diagnosis.Event(position: $0, number: $0 + 1, milliseconds: $0, text: "event") }
+    #expect(
+      Replay(lesson: lesson, result: result, trace: [], events: events).rows(on: Terminal()) == [
+        "  1 0ms  event", "> 2 1ms  event", "First broken rule: Votes. S2 voted twice.", "  3 2ms  event",
+        "! 4 3ms  event",
+      ])
   }
 
   @Test("it fits any terminal, and keeps the diagnosis", arguments: [(80, 21), (80, 10), (40, 21), (200, 9), (20, 3)])
@@ -99,7 +130,7 @@ struct SummaryTests {
     let rowsPerLine = textWithoutColors.lines.map { max(1, ($0.count + columns - 1) / columns) }
     #expect(rowsPerLine.reduce(0, +) <= rows)
     guard columns > 20 else { return }
-    #expect(text.contains("Election Safety") && text.contains("but there are two") && text.contains("A.swift:9"))
+    #expect(text.contains("twice.") && text.contains("are two") && text.contains("f4"))
   }
 
   @Test("a long message is shortened, so that the total and the next step stay on the screen")
@@ -112,7 +143,7 @@ struct SummaryTests {
     #expect(text.lines.count == 22 && text.contains("1 failed") && text.contains("--only Rules/long"))
   }
 
-  @Test("warnings appear with a failure, starting with those in a suspect")
+  @Test("warnings appear with a failure, starting with those in a function that the report names")
   func showsWarnings() {
     var report = report(events: 90)
     report.warnings = [(1, "variable 'a' was never mutated"), (2, "other"), (12, "unused")].map {
@@ -133,7 +164,7 @@ struct SummaryTests {
 
   @Test("the diagnosis is sent through the event stream, but is omitted from the JSON output")
   func keepsJSON() throws {
-    let grade = report(events: 3).grade
+    let grade = report(events: 4).grade
     let event = SuiteEvent(.failed(try #require(grade.reportedTest?.shownFailure)), of: "LongRuns/bad")
     let line = String(decoding: try event.line(), as: UTF8.self)
     #expect(try SuiteEvent(line: line) == event && SuiteEvent.Kind.failed.starts(line))

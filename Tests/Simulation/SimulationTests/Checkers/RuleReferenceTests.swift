@@ -42,7 +42,7 @@ struct RuleReferenceTests {
   func reportsCategory(check: Check, text: String) throws {
     let report = FailureReport(
       lesson: 1, test: "A/a", run: Run(servers: 3, seed: 1), violation: Violation(check, "It failed."),
-      evidence: Evidence(), advice: "", check: "Tests/A.swift:1", failingSeeds: [1], seedCount: 1, holes: [])
+      evidence: Evidence(), check: "Tests/A.swift:1", failingSeeds: [1], seedCount: 1, holes: [])
     #expect(report.failure.report.contains("Category: \(text)."))
     let line = String(decoding: try SuiteEvent(.failed(report.failure), of: "A/a").line(), as: UTF8.self)
     #expect(line.contains(#""category":"\#(text)""#))
@@ -51,16 +51,16 @@ struct RuleReferenceTests {
 
   /// A run that reaches an open hole is inconclusive.
   @Test(
-    "a broken rule's report names its event and says that no harm was found, unless a hole is open",
+    "a broken rule's report says that no harm was found, unless a hole is open",
     arguments: [[], ["2.4"]])
   func reportsRule(holes: [String]) {
     var violation = Violation(.safety(.commitIndex), "It failed.")
     violation.category = .rule
     let failure = FailureReport(
-      lesson: 2, test: "A/a", run: Run(servers: 3, seed: 1), violation: violation, evidence: Evidence(events: 41),
-      advice: "", check: "Tests/A.swift:1", failingSeeds: [1], seedCount: 1, holes: holes
+      lesson: 2, test: "A/a", run: Run(servers: 3, seed: 1), violation: violation, evidence: Evidence(),
+      check: "Tests/A.swift:1", failingSeeds: [1], seedCount: 1, holes: holes
     ).failure
-    #expect(failure.report.contains("broken at event 41, but no harm was found") == holes.isEmpty)
+    #expect(failure.report.contains("broken, but no harm was found") == holes.isEmpty)
     #expect(failure.category == (holes.isEmpty ? .rule : .progress))
     #expect(failure.inconclusive == (holes.isEmpty ? nil : .hole))
   }

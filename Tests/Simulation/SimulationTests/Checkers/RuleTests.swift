@@ -32,12 +32,6 @@ struct RuleTests {
     #expect(violation(by: behavior, scenario)?.property == rule, sourceLocation: sourceLocation)
   }
 
-  @Test("the advice first points to the handler of the event that violated the rule")
-  func advice() {
-    let violation = violation(by: VotesWithoutRequest.self) { try $0.inject(.emptyHeartbeat(term: 1), from: 2, to: 1) }
-    #expect(violation?.advice.hasPrefix("how S1 handles S2's AppendEntries. ") == true)
-  }
-
   @Test("a leader needs a majority and may not become leader twice in one term")
   func leaders() {
     expectViolation(of: .electionSafety, by: LeadsWithoutQuorum.self) { try $0.fire(.election, of: 1) }

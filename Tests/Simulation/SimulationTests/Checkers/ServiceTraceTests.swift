@@ -73,6 +73,12 @@ struct ServiceTraceTests {
     #expect(try Self.state().outcomes(of: duplicates, leadingTo: faultyState) == [])
   }
 
+  @Test("a read that its session has not recorded is not called skipped, since it may have been executed")
+  func unrecordedRead() throws {
+    let read = try #require(Self.decoder.operation(Request(number: 2, .command(StoreCommand.get("a").bytes, in: 1))))
+    #expect(try Self.state().outcomes(of: [read], leadingTo: Self.state()) == [""])
+  }
+
   @Test("two replicas differ first in a key, and otherwise in a session")
   func differences() throws {
     let state = try Self.state(after: Self.append("x", as: 2))
@@ -111,6 +117,25 @@ struct ServiceTraceTests {
     let cluster = CheckedCluster<ServiceServer<Store, ReconfigurableServer>>(of: 1, seed: 1)
     let violation = #expect(throws: Violation.self) { try cluster.expectLinearizable(history, KeyValueModel()) }
     #expect(violation?.explanation.contains("reported as refused") == (read == "x"))
+  }
+
+  @Test("a wrong read is told in the clients' words")
+  func wrongRead() throws {
+    let cluster = CheckedCluster<ServiceServer<Store, ReconfigurableServer>>(of: 1, seed: 1)
+    func explanation(_ history: History<KeyValueModel>) -> String? {
+      #expect(throws: Violation.self) { try cluster.expectLinearizable(history, KeyValueModel()) }?.explanation
+    }
+    var missing = History<KeyValueModel>()
+    missing.finish(missing.call(.put("a", "old"), by: 1), with: .done)
+    missing.finish(missing.call(.get("a"), by: 1), with: .value(nil))
+    #expect(explanation(missing)?.hasPrefix(#"C1 wrote "old" to a, and then read no value from a."#) == true)
+
+    var goesBack = History<KeyValueModel>()
+    _ = goesBack.call(.put("a", "new"), by: 1)
+    goesBack.finish(goesBack.call(.get("a"), by: 2), with: .value("new"))
+    goesBack.finish(goesBack.call(.get("a"), by: 3), with: .value(nil))
+    let sentence = #"C1 asked to put a "new", and meanwhile C2 read "new" from a, and then C3 read no value from a."#
+    #expect(explanation(goesBack)?.hasPrefix(sentence) == true)
   }
 
   @Test("a shard's contents are shown as keys")

@@ -66,7 +66,7 @@ struct HarmTests {
     ).enforcing(.ignored)
     let lead = try #require(scenario.execute(run, trace: nil).result.violation)
     try #require(lead.isLead)
-    return scenario.inquire(into: lead, in: run, budget: budget) { nil }
+    return scenario.inquire(into: lead, in: run, budget: budget) { _ in nil }
   }
 
   private func harm<Server>(in inquiry: Inquiry<Server>) -> (scenario: Scenario<Server>, violation: Violation)? {
@@ -91,7 +91,7 @@ struct HarmTests {
     #expect(scenario.execute(run, trace: nil).result.violation == violation)
     let (shrunk, shrunkViolation) = try #require(scenario.shrunk(run, violation))
     #expect(shrunkViolation.category == .safety && shrunk.shrinking?.to ?? .max < 30)
-    #expect(shrunk.firstBrokenRule(in: run)?.0?.property == .voteRule)
+    #expect(shrunk.firstBrokenRule(in: run)?.violation.property == .voteRule)
   }
 
   @Test("an adversary turns an election without a quorum into two leaders")

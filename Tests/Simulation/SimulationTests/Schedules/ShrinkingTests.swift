@@ -79,6 +79,22 @@ struct ShrinkingTests {
     }
   }
 
+  @Test("the schedule of a run that followed a schedule loses the same unsynced writes")
+  func reproducesCommandedCrash() throws {
+    let start = CheckedCluster<Durable<CompactingServer>>(of: 1, seed: 1)
+    var original = ScheduleRunner(start.tracing(Trace(schedulingServers: 1)), requests: .compacting)
+    let effects = try Durable<CompactingServer>.boot(
+      1, in: Configuration(voters: [1]), settings: Settings(), from: DiskImage()
+    ).1
+    let crash = ScheduledCommand.Crash(unperformed: effects.count - (try #require(effects.firstIndex(of: .sync))))
+    try original.execute(ScheduledCommand(id: 0, time: .start, .handle(.boot, 1), crash: crash))
+
+    var runner = ScheduleRunner(start, requests: .compacting)
+    for command in try #require(original.cluster.trace).schedule { try runner.execute(command) }
+    #expect(
+      runner.cluster.simulation.world.disk(of: 1).files() == original.cluster.simulation.world.disk(of: 1).files())
+  }
+
   @Test(
     "omitting events from a random run never makes correct servers violate a rule, even with leases",
     arguments: 1...12 as ClosedRange<UInt64>)
@@ -137,14 +153,12 @@ struct ShrinkingTests {
     #expect(lengths.from > 400 && lengths.to == 6)
     #expect(violation.property == .oneVote)
 
-    let (_, evidence) = shortScenario.replay(run, violation, recordedIn: nil)
-    let events = evidence.timeline
-    #expect(events.map(\.role) == [.other, .other, .other, .cause, .cause, .violation])
-    #expect(events[3].text.contains("RequestVote") && events[4].text.hasSuffix("crashes"))
+    let events = shortScenario.excerpt(of: run, violation).events
+    #expect(events.map(\.importance).suffix(3) == [.cause, .connection, .violation])
+    #expect(events[3].text.contains("S2 votes for S1") && events[4].text.hasSuffix("crashes"))
 
     let repetition = try shrunk(forgottenVote, run, ScheduleSupport(requests: .replicating))
-    let (_, repeatedEvidence) = repetition.scenario.replay(run, repetition.violation, recordedIn: nil)
-    #expect(repeatedEvidence.timeline == events)
+    #expect(repetition.scenario.excerpt(of: run, repetition.violation).events == events)
   }
 
   @Test("a shorter run that the caller rejects is not used")
@@ -207,10 +221,12 @@ struct ShrinkingTests {
     var trace = Trace(servers: 3)
     // A server has handled its event by the time its new role is recorded.
     trace.observer = { if case .became(let view, _) = $0, view.isLeader { ["I won"] } else { [] } }
+    let log = RunLog()
+    log.follow(&trace)
     var cluster = CheckedCluster<ForgetfulServer>(of: 3, seed: 1, trace: trace)
     try cluster.startAll()
     try cluster.awaitLeader()
-    let lines = try #require(cluster.trace).timeline(until: nil).filter { !$0.printed.isEmpty }
+    let lines = log.contents.events.filter { !$0.printed.isEmpty }
     #expect(lines.map(\.printed) == [["I won"]])
     #expect(lines[0].text.contains("vote granted") && lines[0].text.contains("is the leader"))
   }

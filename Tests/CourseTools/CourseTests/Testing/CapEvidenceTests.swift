@@ -5,10 +5,9 @@ import Testing
 @testable import Course
 @testable import lab
 
-/// An unsafe lab's mark is capped. The report leads with a failed component test, which locates the bug, and adds a
-/// "Harm:" line about the simulated run that best shows the bug's effect.
+/// A report shows the run that caps the mark, although a failed component test would otherwise come first.
 @Suite("The evidence for a capped mark", .deadline)
-struct SafetyEvidenceTests {
+struct CapEvidenceTests {
   private let componentFailure = TestResult(
     test: "Replicas/snapshots", title: "a title", points: 1, section: "",
     failures: [
@@ -22,7 +21,7 @@ struct SafetyEvidenceTests {
       holes: holes, headline: headline, report: "", events: events)
     var diagnosis = Diagnosis()
     diagnosis.canShrink = true
-    diagnosis.events = [Diagnosis.Event(number: 0, time: "0", text: "an event")]
+    diagnosis.events = [Diagnosis.Event(position: 0, number: 1, milliseconds: 0, text: "an event")]
     failure.diagnosis = diagnosis
     failure.inconclusive = holes.isEmpty ? nil : .hole
     return TestResult(test: test, title: "", points: 1, section: "", failures: [failure], sizes: [3])
@@ -40,30 +39,31 @@ struct SafetyEvidenceTests {
     return Report(grade: grade, terminal: Terminal(columns: 80))
   }
 
-  @Test("a failed component test comes with the shortest harmful run, and the command for that very run")
+  @Test("the shortest harmful run comes with its command, and with the failed component test")
   func showsBoth() throws {
     let report = try report(
       componentFailure, unsafeResult("Restarts/early", "S1 replied early."),
       unsafeResult("Restarts/read", "C2 read 7.", events: 9))
-    let harm = """
-      Harm: C2 read 7.
-      Replay:  swift run lab replay 6 Restarts/read --servers 3 --seed 7 --original
-      """
-    // The short report must fit in the given number of terminal rows.
     for text in [report.summary(fitting: 22), report.summary(fitting: 10), report.text] {
-      #expect(text.contains("Harm (Restarts/read)") && text.contains(harm))
-      #expect(text.contains("FAIL  Replicas/snapshots"))
+      #expect(text.contains("Harm (Restarts/read)") && text.contains("Harm: C2 read 7."))
+      #expect(text.contains("lab replay 6 Restarts/read --servers 3 --seed 7") && text.contains("Replicas/snapshots"))
     }
-    #expect(report.summary(fitting: 22).contains("Rule: Snapshots (§7). This test checks a convention."))
   }
 
-  @Test("a long description keeps its result and its command, however full the screen is")
+  @Test("a run that shows its first broken rule is preferred to a shorter one that does not")
+  func prefersLead() throws {
+    var long = unsafeResult("Restarts/long", "S1 did a.")
+    long.failures[0].diagnosis?.lead = "First broken rule"
+    #expect(try report(unsafeResult("Restarts/short", "S1 did b.", events: 9), long).mainTest?.test == "Restarts/long")
+  }
+
+  @Test("a long description stays whole, and another test's gives way to it")
   func keepsResult() throws {
-    let longText = String(repeating: "word ", count: 200)
+    let longText = String(repeating: "word ", count: 150)
     var verboseFailure = componentFailure
     verboseFailure.failures = [Failure(property: "Snapshots", section: "", headline: longText, report: "")]
     let text = try report(verboseFailure, unsafeResult("Restarts/early", longText + "but it did.")).summary(fitting: 20)
-    #expect(text.replacing("\n", with: " ").contains("but it did. Replay:  swift run lab replay"))
+    #expect(text.replacing("\n", with: " ").contains("Harm: \(longText)but it did.") && !text.contains("…"))
   }
 
   @Test("a failure that shows the harm itself appears once")
@@ -78,7 +78,7 @@ struct SafetyEvidenceTests {
     var result = unsafeResult("Safety/many", "The first scenario failed.")
     result.failures += unsafeResult("Safety/many", "The second scenario failed.").failures
     let replayed = try #require(result.shownFailure?.headline)
-    #expect(try report(componentFailure, result).harm.first?.hasPrefix("Harm: \(replayed)") == true)
+    #expect(try report(componentFailure, result).summary(fitting: 22).contains("Harm: \(replayed)"))
   }
 
   @Test("a lab that is not capped shows no harm")
