@@ -16,6 +16,9 @@ package struct Mark: Equatable, Sendable {
     let inconclusive: Failure.Inconclusive?
     /// The open holes that made it inconclusive.
     let holes: [String]
+    /// Whether it called the code directly, and broke a rule after it reached an open hole. Without a run it cannot
+    /// cap the mark, but it limits the mark as wrong code in that hole would.
+    let hasOpenRule: Bool
 
     package init(
       _ name: String, points: Int, traits: [PointsTable.Trait], violation: Failure.Category?, stalls: Bool = false,
@@ -26,7 +29,8 @@ package struct Mark: Equatable, Sendable {
       self.traits = traits
       self.violation = violation == .rule && traits.contains(.robustness) ? .progress : violation
       self.stalls = stalls
-      self.inconclusive = traits.contains(.robustness) ? nil : inconclusive
+      hasOpenRule = inconclusive == .hole && traits.isForgeable && !traits.contains(.robustness)
+      self.inconclusive = traits.contains(.robustness) || hasOpenRule ? nil : inconclusive
       self.holes = holes
     }
   }
@@ -92,14 +96,16 @@ package struct Mark: Equatable, Sendable {
   /// Broken rules are charged once, by the limit, so the tests that found nothing else are left out of the points.
   private var uncapped: Int {
     let points = points(for: tests.filter { $0.violation != .rule || $0.stalls })
-    return tests.contains { $0.violation == .rule } ? min(points, ruleLimit) : points
+    return tests.contains { $0.violation == .rule || $0.hasOpenRule } ? min(points, ruleLimit) : points
   }
 
   /// The tests that broke only a convention cost their share of 100, up to a limit. The others divide the rest.
   private func points(for tests: [Test]) -> Int {
     let others = tests.filter { $0.violation != .convention }
     guard weight(of: others) > 0 else { return 0 }
-    let available = max(100 * weight(of: others) / weight(of: tests), Double(100 - rubric.maxConventionCost))
+    // A crash also ends scripted tests, as broken conventions. With the limit, it could earn more than an open hole.
+    let maxCost = tests.contains { $0.inconclusive == .crash } ? 100 : rubric.maxConventionCost
+    let available = max(100 * weight(of: others) / weight(of: tests), Double(100 - maxCost))
     let earned = earned(by: others.filter(\.traits.isForgeable)) + earned(by: others.filter { !$0.traits.isForgeable })
     let exact = available * earned / weight(of: others)
     // Rounding must not turn a failure into full marks. The margin absorbs floating-point error.

@@ -40,6 +40,20 @@ struct MarkTests {
     #expect(try mark(result(999), result(1, .convention)).value == 99)
   }
 
+  @Test("a crash that also ends scripted tests earns no more than failing them")
+  func crashAndConventions() throws {
+    let crashed = Mark.Test("Votes/late", points: 20, traits: [], violation: .progress, inconclusive: .crash)
+    #expect(try mark(result(30), result(50, .convention), crashed).value == 30)
+    #expect(try mark(result(30), result(50, .progress), result(20, .progress)).value == 30)
+  }
+
+  @Test("an open hole that breaks a rule in a component test limits the mark like wrong code, and does not cap it")
+  func openComponent() throws {
+    let open = Mark.Test("Logs/stores", points: 1, traits: [.component], violation: .progress, inconclusive: .hole)
+    let limited = try mark(result(99), open)
+    #expect(limited.value == 85 && limited.capNotice == nil)
+  }
+
   @Test("harm caps the mark, but never raises it")
   func cap() throws {
     #expect(try mark(result(99), result(1, .safety, .component)).value == 60)
