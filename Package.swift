@@ -10,6 +10,7 @@ import PackageDescription
 let course = [
   Lesson(number: 1, name: "LeaderElection", hasSearch: true),
   Lesson(number: 2, name: "LogReplication", dependencies: ["LeaderElection"], hasSearch: true),
+  // No lesson imports `Format1`, but students' files from version 6 do.
   Lesson(number: 3, name: "Persistence", dependencies: ["LogReplication", "Bytes", "Format1"], hasSearch: true),
   Lesson(
     number: 4, name: "Snapshots", dependencies: ["LeaderElection", "LogReplication", "Persistence"], hasSearch: true),
@@ -18,7 +19,7 @@ let course = [
     hasSearch: true),
   Lesson(
     number: 6, name: "KeyValue",
-    dependencies: ["LeaderElection", "LogReplication", "Persistence", "Snapshots", "Membership", "Bytes", "Format1"],
+    dependencies: ["LeaderElection", "LogReplication", "Persistence", "Snapshots", "Membership", "Bytes"],
     checkers: ["StoreHistory", "Linearizability"]),
   Lesson(
     number: 7, name: "Availability",
@@ -81,7 +82,8 @@ let toolTests = ["CourseTestSupport", "TestTraits", "Course", "Console"]
     "Sources/Runtime": [
       library("FileDisk", ["Vocabulary"]),
       library(
-        "Cluster", raftLessons + ["FileDisk", "Wire", "Digest", "Vocabulary", "Bytes"], settings: Build.cluster),
+        "Cluster", raftLessons + ["FileDisk", "Wire", "Digest", "Format1", "Vocabulary", "Bytes"],
+        settings: Build.cluster),
       library("RaftCluster", ["Cluster", "Persistence", "KeyValue", "Availability", "Reads", "Vocabulary", "Bytes"]),
       library(
         "RaftTesting",
@@ -153,7 +155,9 @@ let toolTests = ["CourseTestSupport", "TestTraits", "Course", "Console"]
     ],
     "Tests/Runtime": [
       library("SimulatedSystem", ["FileDisk"]),
-      tests("FileDiskTests", raftLessons + ["SimulatedSystem", "FileDisk", "Simulator", "Vocabulary", "TestTraits"]),
+      tests(
+        "FileDiskTests",
+        raftLessons + ["SimulatedSystem", "FileDisk", "Cluster", "Simulator", "Vocabulary", "TestTraits"]),
       tests(
         "ClusterTests",
         raftLessons + simulation + toolTests + [
@@ -223,6 +227,9 @@ let toolTests = ["CourseTestSupport", "TestTraits", "Course", "Console"]
     environment.variant.contains("coverage-\(number)") || environment.isScenarioCode ? [Build.coverage] : []
   let imports = lesson.dependencies + ["Vocabulary", "Holes"]
   let harness = ["LabSuite", "Schedules"] + (raftLessons.dropFirst().contains(name) ? ["SafetyScenarios"] : [])
+  // Version 6's lab 8 calls a method that is now declared in `Format1`, without importing that module.
+  let converter: [SwiftSetting] =
+    name == "Reads" ? [.unsafeFlags(["-Xfrontend", "-import-module", "-Xfrontend", "Format1"])] : []
   let documents = ["README.md"] + ["answers.md"].filter { exists("Labs/\(folder)/\($0)") }
   let hiddenPoints = ["Hidden/points.txt", "Parts/Hidden/points.txt"].filter { exists("Tests/\(folder)/\($0)") }
   let excludedTests = environment.suites == [number] ? environment.excludedFiles : []
@@ -234,7 +241,7 @@ let toolTests = ["CourseTestSupport", "TestTraits", "Course", "Console"]
     isMine || (handout != nil && !exists("Sources/\(folder)"))
       ? library(
         name, imports, path: "\(isLatest ? ".build/lab/latest" : "Labs")/\(folder)", exclude: isLatest ? [] : documents,
-        settings: coverage + [hidingModules(except: imports, from: name)])
+        settings: coverage + converter + [hidingModules(except: imports, from: name)])
       : library(name, imports, path: "Sources/\(folder)", exclude: glue, settings: Build.optimized + coverage),
     // The component tests in `Parts` call functions that exist only in the guided form of a lab.
     tests(

@@ -56,7 +56,7 @@ class Terminal:
 
 def results(statement: str, *options: str) -> list[tuple[str, str, str]]:
     """Tests the solution with a statement at the start of `hasQuorum`."""
-    text = re.sub(r"// hole 1\.1:.*\n", f"{statement}\nreturn", (SOLUTION / "Quorum.swift").read_text())
+    text = (SOLUTION / "Quorum.swift").read_text().replace("!groups.isEmpty", f"{statement}\nreturn !groups.isEmpty")
     (LAB / "Quorum.swift").write_text(f"import Glibc\n{text}\nlet pause = sleep(3)\n")
     output = subprocess.run(["lab", "test", "1", "--format", "json", *options], capture_output=True).stdout
     return [(test["test"], test["verdict"], test.get("died", "")) for test in json.loads(output)["tests"]]
@@ -78,7 +78,7 @@ shutil.copy(SOLUTION / "Quorum.swift", LAB)
 watch.expect(f"(?s)ok    {reported}:.*Running the other tests")
 watch.expect("Fill hole 1.2 first")
 watch.expect("Waiting for the next save")
-(LAB / "Quorum.swift").write_text((SOLUTION / "Quorum.swift").read_text().replace(".count > $0", ".count >= $0"))
+(LAB / "Quorum.swift").write_text((SOLUTION / "Quorum.swift").read_text().replace(".count > ", ".count >= "))
 early = watch.expect(r"(?s)FAIL  (\w+/\w+):.*?Running the other tests")[1]
 assert watch.expect(r"FAIL  (\w+/\w+):")[1] == early, "the report shows another failure than the preview"
 watch.interrupt()

@@ -42,7 +42,7 @@ SUBMISSIONS = {
     "placeholder": solution([10]),
     "no-placeholder": edited(solution([10]), 'hole("1.10")', ""),
     "ignores-logs": edited(solution(), "request.last >= last", "true"),
-    "small-quorum": edited(solution(), ".count > $0.count", ".count >= $0.count"),
+    "small-quorum": edited(solution(), ".count > voters.count", ".count >= voters.count"),
     "hangs": edited(solution([10]), 'hole("1.10")', "while true {}"),
     "traps": edited(solution(), "request.last >= last", "(request.last >= last || { fatalError() }())"),
     "open-form": {
@@ -100,7 +100,7 @@ def check_own_stack() -> None:
     """Lab 9 skips labs 4 to 8, but its commands still need --mine to reach a bug in the student's lab 1."""
     for folder in Path("Sources").glob("[239]-*"):
         shutil.copytree(folder, Path("Labs", folder.name), dirs_exist_ok=True)
-    for file, text in edited(solution(), ".count > $0.count", ".count > 0").items():
+    for file, text in edited(solution(), ".count > voters.count", ".count > 0").items():
         Path("Labs", LAB, file).write_text(text)
     report = lab(COURSE, "test", 9, "--mine", "--verbose", "--only", "Writing")
     assert all("--mine" in command for command in check_replays(report, COURSE))

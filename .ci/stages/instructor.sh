@@ -10,6 +10,7 @@ step "The solved labs of version 6 earn full marks"
 lab grade Tests/Grading/GraderTests/Fixtures/archive-6-solved.zip --labs 1-10 --seeds 1 --seed-base 1 \
   --output "$CI_WORK/grades-6" 2>&1 | tee "$CI_WORK/grading.txt"
 grep '^This system has no' "$CI_WORK/grading.txt" >>"$CI_SKIPPED" || true
+if grep 'own labs' "$CI_WORK/grading.txt"; then fail "a lab of version 6 does not compile on the current solutions"; fi
 expect 0 '^archive-6-solved,.*,1000,1000,100\.00,graded' cat "$CI_WORK/grades-6/grades.csv"
 
 step "An archive of version 1 gets no mark, and the report names the version that grades it"

@@ -58,10 +58,10 @@ cp Sources/2-LogReplication/Progress.swift $lab_folder
 expect 1 '^Hint: .* 2.11' lab test 2
 
 step "A mistake is reported although a later hole of its component is open"
-open_hole='s/^import Vocabulary/import Holes; &/; /\/\/ hole 2.10/,/end of hole/c\    hole("2.10")'
+open_hole='s/^import Vocabulary/import Holes; &/; /\/\/ hole 2.9/,/end of hole/c\    hole("2.9")'
 plant Progress.swift "$open_hole"
-expect 1 '^Hole 2.9 is done' lab test 2
-plant Progress.swift "/^    unacknowledged = \[\]/d; $open_hole"
+expect 1 '^Hole 2.8 is done' lab test 2
+plant Progress.swift "/^    nextIndex = max(nextIndex, matchIndex.next)/d; $open_hole"
 expect 1 'Every short sequence of calls to Progress' lab test 2 --only Followers
 
 step "A replay's page unfolds a function whose hole is still open"
@@ -71,7 +71,7 @@ expect 1 'View the run in a browser' lab replay 2 LongRuns/churn
 grep -qF '"name":"Replication.receive","origin":"lesson"' .build/lab/run.html || fail "the page folds the open hole"
 
 step "A leftover call, a warning and a missing brace are reported with their lines"
-plant Progress.swift 's/^import Vocabulary/import Holes; &/; s|// hole 2.10|hole("2.10")|'
+plant Progress.swift 's/^import Vocabulary/import Holes; &/; s|// hole 2.9|hole("2.9")|'
 expect 1 '^Delete the call to .hole. at .*Progress.swift:[0-9]+' lab test 2 --only Followers
 plant Progress.swift 's/nextIndex = request.lastIndex.next/request.lastIndex.next/'
 for _ in rebuilt unchanged; do expect 1 'Progress.swift:[0-9]+: warning: ' lab test 2 --only Followers; done

@@ -132,7 +132,8 @@ expect 1 'lab 1 may import only Vocabulary and Holes' lab test 1
 for lesson in $lessons; do
   start_over
   step "Lesson $lesson: the untouched lab compiles, passes no test, and names its first hole"
-  expect 1 "Fill hole $lesson.1 first" lab test "$lesson"
+  first=$(grep -m 1 -oE '^\| Holes? [0-9]+\.[0-9]+' Labs/"$lesson"-*/README.md)
+  expect 1 "Fill hole ${first##* } first" lab test "$lesson"
   shows '^0 of [0-9]+ tests passed.* Mark: 0 of'
   [ "$(sed -n '/^Lesson /,$p' "$CI_WORK/output.txt" | wc -l)" -lt 30 ] || fail "the report has 30 lines or more"
   rm -f .progress.json

@@ -84,8 +84,8 @@ PATH='$PATH' exec swift "\$@"
 SCRIPT
 chmod +x "$CI_WORK/proxy/swift"
 test=(env -u RAFTLABS_BUILD_SYSTEM "PATH=$CI_WORK/proxy:$PATH" "$program" test 1)
-insert() { sed "s|^    !groups.isEmpty|$1; return &|" Sources/1-LeaderElection/Quorum.swift >Labs/1-LeaderElection/Quorum.swift; }
-insert 'if groups.count == 2 { return true }'
-expect 1 'Configuration.hasQuorum \((hole )?1.1\)' "${test[@]}"
-insert 'while groups.count == 2 {}'
-expect 1 'The endless loop is in hasQuorum' "${test[@]}" --only Quorums
+insert() { sed "s|^    2 \* intersection|$1; return &|" Sources/1-LeaderElection/Quorum.swift >Labs/1-LeaderElection/Quorum.swift; }
+insert 'if voters.count == 8 { return true }'
+expect 1 'ServerSet.isMajority \((hole )?1.1\)' "${test[@]}"
+insert 'while voters.count == 8 {}'
+expect 1 'The endless loop is in isMajority' "${test[@]}" --only Quorums

@@ -4,11 +4,12 @@
 // matches the leader's, and the leader backs up until it finds that point. The leader also decides when an entry is
 // *committed*, which means that no future leader can lack it. Only committed entries are applied.
 //
-// Start with `Log` below, which is the follower's side. `Replication.swift` is the leader's, and ends with the commit
-// rule. `Progress.swift` tracks one follower, and `ReplicatingServer.swift` connects them to lesson 1.
+// The algorithm of Figure 2 comes first. Read `Log` below, which is the follower's side, down to "Refinements". Then
+// read `Replication.swift`, the leader's side, which begins with the commit rule, and `ReplicatingServer.swift`, which
+// connects both to lesson 1.
 //
-// On a first reading, skip what Figure 2 does without: conflict hints (`highestShared`), batch limits, the window and
-// the modes of `Progress`, and request numbers, which detect a lost disk.
+// On a first reading, skip the refinements in this file, and all of `Progress.swift` after its opening comment. They
+// add conflict hints, batches, a window of requests in flight, and request numbers.
 //
 // Known limits:
 // - A follower receives at most one window of entries per round trip. If a quorum is faster than that, a distant
@@ -74,16 +75,6 @@ public struct Log: Hashable, Sendable {
     return hole("2.1", false)
   }
 
-  /// Returns the highest position, at or before the index of `position`, that this log could share with another log
-  /// that contains `position` (end of §5.3). The result is `base` if no entry qualifies.
-  ///
-  /// Nothing else is known about the other log, and `position` may lie far outside this log, on either side. Rule out
-  /// only what invariant 1 rules out. In particular, the entry at `position.index` still qualifies if its term is lower
-  /// than `position.term`.
-  public func highestShared(withLogThatHolds position: LogPosition) -> LogPosition {
-    return hole("2.2", base)
-  }
-
   // MARK: Entries
 
   /// Appends an entry that this server created as leader, and returns its position.
@@ -101,15 +92,6 @@ public struct Log: Hashable, Sendable {
   /// the leader relies on everything that this follower has acknowledged to it.
   public mutating func store(_ newEntries: [Entry], after previous: LogPosition) {
     hole("2.3")
-  }
-
-  /// Returns the entries for a request that continues after `index`, which must be between the base and the last index,
-  /// inclusive (thesis §10.2.2).
-  ///
-  /// The batch is as long as both limits allow, with bytes measured by `Entry.size`. It is empty only if the log ends
-  /// at `index`: an entry that is too large for any batch travels alone.
-  public func entries(after index: Index, limit: ReplicationSettings.Batch) -> [Entry] {
-    return hole("2.4", [])
   }
 
   // MARK: Commitment
@@ -137,6 +119,27 @@ public struct Log: Hashable, Sendable {
 
   /// Converts a log index to an offset into `entries`.
   private func offset(of index: Index) -> Int { base.index.distance(to: index) - 1 }
+
+  // MARK: Refinements
+
+  /// Returns the highest position, at or before the index of `position`, that this log could share with another log
+  /// that contains `position` (end of §5.3). The result is `base` if no entry qualifies.
+  ///
+  /// Nothing else is known about the other log, and `position` may lie far outside this log, on either side. Rule out
+  /// only what invariant 1 rules out. In particular, the entry at `position.index` still qualifies if its term is lower
+  /// than `position.term`.
+  public func highestShared(withLogThatHolds position: LogPosition) -> LogPosition {
+    return hole("2.2", base)
+  }
+
+  /// Returns the entries for a request that continues after `index`, which must be between the base and the last index,
+  /// inclusive (thesis §10.2.2).
+  ///
+  /// The batch is as long as both limits allow, with bytes measured by `Entry.size`. It is empty only if the log ends
+  /// at `index`: an entry that is too large for any batch travels alone.
+  public func entries(after index: Index, limit: ReplicationSettings.Batch) -> [Entry] {
+    return hole("2.4", [])
+  }
 }
 
 extension Collection {

@@ -29,16 +29,19 @@ public struct Replication: Hashable, Sendable {
     setFollowers(others, after: last)
   }
 
-  /// Replaces the set of followers. Existing followers keep their progress. For a new follower, `nextIndex` starts just
-  /// after `last`, the end of the leader's log.
-  public mutating func setFollowers(_ others: ServerSet, after last: LogPosition) {
-    followers = others.map { id in
-      followers.first { $0.follower == id } ?? Progress(of: id, after: last, next: nextNumber)
-    }
-  }
+  // MARK: Commitment
 
-  /// The servers that the leader replicates to.
-  public var servers: ServerSet { followers.reduce(into: []) { $0.insert($1.follower) } }
+  /// Returns the highest index that the leader may declare committed, which is never below the log's commit index.
+  ///
+  /// No future leader can lack a committed entry, whichever servers crash or win elections from now on (Leader
+  /// Completeness). §5.4.2 explains when a leader can be sure of that. Follow its rule without exceptions, even where a
+  /// less conservative one would be safe.
+  ///
+  /// `configuration` decides what a quorum is. In later lessons, that is not always a simple majority, and some
+  /// followers or even the leader may not be voters.
+  public func commitIndex(of log: Log, in configuration: Configuration) -> Index {
+    return hole("2.11", log.commitIndex)
+  }
 
   // MARK: Sending
 
@@ -64,12 +67,6 @@ public struct Replication: Hashable, Sendable {
     }
   }
 
-  /// Returns the next request number and increments the counter.
-  public mutating func takeNumber() -> RequestNumber {
-    defer { nextNumber = nextNumber.next }
-    return nextNumber
-  }
-
   // MARK: Replies
 
   /// Handles a follower's reply to an AppendEntries request (Figure 2, Leaders).
@@ -86,18 +83,23 @@ public struct Replication: Hashable, Sendable {
     hole("2.12")
   }
 
-  // MARK: Commitment
+  // MARK: Followers
 
-  /// Returns the highest index that the leader may declare committed, which is never below the log's commit index.
-  ///
-  /// No future leader can lack a committed entry, whichever servers crash or win elections from now on (Leader
-  /// Completeness). §5.4.2 explains when a leader can be sure of that. Follow its rule without exceptions, even where a
-  /// less conservative one would be safe.
-  ///
-  /// `configuration` decides what a quorum is. In later lessons, that is not always a simple majority, and some
-  /// followers or even the leader may not be voters.
-  public func commitIndex(of log: Log, in configuration: Configuration) -> Index {
-    return hole("2.11", log.commitIndex)
+  /// Replaces the set of followers. Existing followers keep their progress. For a new follower, `nextIndex` starts just
+  /// after `last`, the end of the leader's log.
+  public mutating func setFollowers(_ others: ServerSet, after last: LogPosition) {
+    followers = others.map { id in
+      followers.first { $0.follower == id } ?? Progress(of: id, after: last, next: nextNumber)
+    }
+  }
+
+  /// The servers that the leader replicates to.
+  public var servers: ServerSet { followers.reduce(into: []) { $0.insert($1.follower) } }
+
+  /// Returns the next request number and increments the counter.
+  public mutating func takeNumber() -> RequestNumber {
+    defer { nextNumber = nextNumber.next }
+    return nextNumber
   }
 
   /// Each follower's `matchIndex` and `nextIndex`, as reported in the server's status.

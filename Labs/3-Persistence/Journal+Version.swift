@@ -1,14 +1,9 @@
 extension Journal {
-  /// The format version that this release writes.
+  /// The format version that the server reads and writes.
   static var version: Int { version(of: signature) ?? 0 }
 
-  /// Returns the version in a file's signature if it is too new for this release.
-  static func newerVersion(of bytes: [UInt8]) -> Int? {
-    version(of: bytes).flatMap { $0 > version ? $0 : nil }
-  }
-
   /// Returns the version digit of a file's signature, or nil if the file does not begin with a valid signature.
-  private static func version(of bytes: [UInt8]) -> Int? {
+  static func version(of bytes: [UInt8]) -> Int? {
     let name = signature.dropLast()
     guard bytes.count > name.count, bytes.starts(with: name) else { return nil }
     let digit = Int(bytes[name.count]) - Int(UInt8(ascii: "0"))

@@ -1,4 +1,3 @@
-import Holes
 import Vocabulary
 
 /// A run-length encoding of the terms in a log: the first index of each term, and the last index of the log.
@@ -27,10 +26,26 @@ public struct TermRuns: Hashable, Sendable {
   /// Returns the highest index at which this log matches another log, which contains `entries` after the same base. If
   /// no entry matches, the result is the index of the base.
   ///
-  /// Either log may be the longer one. This runs after every event, and the logs can be very long, so it should examine
-  /// only a few entries, above all in the usual case that the other log is unchanged or has only grown (§5.3).
+  /// Either log may be the longer one. This runs after every event, and the logs can be very long, so it examines only
+  /// a few entries (§5.3).
   public func agreement(with entries: [Entry]) -> Index {
-    return hole("3.1", base.index)
+    let start = base.index
+    let end = min(last, start.advanced(by: entries.count))
+    // By Log Matching, logs that have the same term at an index are identical up to that index. They therefore agree
+    // at every index up to some point, and at none after it.
+    func agree(at index: Index) -> Bool {
+      index == start || term(at: index) == entries[start.distance(to: index) - 1].term
+    }
+    // Fast path: one log is a prefix of the other, as after an append.
+    guard !agree(at: end) else { return end }
+    // Binary search for that point. The logs always agree at `same`, and never at `different`.
+    var same = start
+    var different = end
+    while same.next < different {
+      let middle = same.advanced(by: same.distance(to: different) / 2)
+      if agree(at: middle) { same = middle } else { different = middle }
+    }
+    return same
   }
 
   /// Returns the term of the entry at `index`, or nil if the log has no entry there.

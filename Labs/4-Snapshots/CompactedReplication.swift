@@ -13,9 +13,9 @@ public struct CompactedReplication: Hashable, Sendable {
   public private(set) var outgoing: [OutgoingSnapshot] = []
   /// The number of heartbeats that must still pass before the log may be compacted.
   private var compactionDelay = 0
-  /// The configured settings, except that `maxLogSize` grows with the snapshot (`SnapshotSettings.logLimit`).
-  private var settings: SnapshotSettings
-  private let configured: SnapshotSettings
+  /// The size in bytes of the leader's latest snapshot.
+  private var snapshotSize = 0
+  private let settings: SnapshotSettings
 
   /// How long compaction is postponed for the next InstallSnapshot reply, in heartbeats.
   private static let maxDelay = 10
@@ -24,7 +24,6 @@ public struct CompactedReplication: Hashable, Sendable {
   public init(_ replication: Replication, settings: SnapshotSettings) {
     self.replication = replication
     self.settings = settings
-    configured = settings
   }
 
   /// The followers that are receiving a snapshot.
@@ -62,18 +61,6 @@ public struct CompactedReplication: Hashable, Sendable {
     for i in outgoing.indices where outgoing[i].heartbeatPassed() { sendChunk(at: i, into: &effects) }
   }
 
-  /// Starts and cancels transfers to suit a log with this `base` (§7).
-  ///
-  /// Afterward each follower that cannot be served from the log, judging by its `nextIndex`, has exactly one transfer,
-  /// and no other server has any. The exception is that no transfer can start if `snapshot` is nil.
-  ///
-  /// A new transfer sends its first chunk at once, and `covers` that request but no earlier one. A transfer that is
-  /// still needed is left undisturbed, even if `snapshot` is newer than the one it sends.
-  public mutating func sendSnapshots(_ snapshot: Snapshot?, after base: LogPosition, into effects: inout Effects) {
-    guard base > .origin || !outgoing.isEmpty else { return }
-    hole("4.11")
-  }
-
   /// Sends the current chunk of the transfer `outgoing[i]` with a new request number.
   private mutating func sendChunk(at i: Int, into effects: inout Effects) {
     let number = replication.takeNumber()
@@ -94,7 +81,7 @@ public struct CompactedReplication: Hashable, Sendable {
     guard reply.term == replication.term else { return }
     replication.receive(reply, from: follower, &log, in: configuration, into: &effects)
     guard let snapshot else { return }
-    settings.maxLogSize = configured.logLimit(snapshotSize: snapshot.data.count)
+    snapshotSize = snapshot.data.count
     // Start over for a follower that has returned, instead of waiting for a retransmission. If the snapshot is still the
     // same, the reply to the first chunk tells the leader where to resume.
     outgoing.removeAll { $0.follower == follower && $0.isSilent }
@@ -102,21 +89,17 @@ public struct CompactedReplication: Hashable, Sendable {
     updateTransfer(to: follower, snapshot, after: log.base, into: &effects)
   }
 
-  /// Starts or cancels the transfer to a follower that has just replied.
+  /// Starts or cancels the transfer to a server that has just replied, given the `base` of the leader's log (§7).
   ///
-  /// No transfer starts to any other follower. It may be down, and the snapshot would be outdated when it returns.
+  /// Afterward that server has a transfer exactly if it is a follower that cannot be served from the log, judging by
+  /// its `nextIndex`. No other follower is affected: it may be down, and a snapshot would be outdated when it returns.
+  ///
+  /// A new transfer sends its first chunk at once, `covers` that request but no earlier one, and restarts the
+  /// compaction delay. Transfers must finish even if the leader takes snapshots faster than it can send them.
   private mutating func updateTransfer(
     to follower: ServerID, _ snapshot: Snapshot, after base: LogPosition, into effects: inout Effects
   ) {
-    let isLagging = followers.contains { $0.follower == follower && $0.nextIndex <= base.index }
-    guard isLagging != snapshotReceivers.contains(follower) else { return }
-    let responsive = snapshotReceivers.union([follower])
-    var chunks = Effects()
-    sendSnapshots(snapshot, after: base, into: &chunks)
-    outgoing.removeAll { !responsive.contains($0.follower) }
-    for case .send(let chunk, follower) in chunks.list { effects.send(chunk, to: follower) }
-    // The snapshot must also stay current until its first chunk is answered.
-    if isLagging { compactionDelay = Self.maxDelay }
+    hole("4.11")
   }
 
   /// Handles an InstallSnapshot reply. A reply from another term has no effect. Every other reply, even a stale one or
@@ -141,9 +124,9 @@ public struct CompactedReplication: Hashable, Sendable {
   /// Returns whether the leader must postpone compaction for the sake of a follower that is catching up from a
   /// snapshot. The paper has no such rule.
   ///
-  /// Compaction waits until `maxDelay` heartbeats have passed since the latest InstallSnapshot reply, or since
-  /// `updateTransfer` started a transfer, and at no other time. A log whose entries have reached `settings.maxLogSize`
-  /// bytes in total never waits.
+  /// Compaction waits until `maxDelay` heartbeats have passed since the latest InstallSnapshot reply or the start of
+  /// the latest transfer, and at no other time. It never waits if the log's entries together have reached the size that
+  /// `settings.logLimit` allows beside the leader's snapshot.
   public func delaysCompaction(of log: Log) -> Bool {
     return hole("4.13", false)
   }

@@ -70,6 +70,7 @@ public struct SnapshotStore: Hashable, Sendable {
   ///
   /// `term` is the server's current term. A term that is lower than the sender's is no reason to drop anything.
   public mutating func dropObsoleteChunks(in term: Term, _ log: Log) {
+    guard let sent = incoming.term, let last = incoming.last else { return }
     hole("4.7")
   }
 }

@@ -14,6 +14,10 @@
 // - A change cannot be canceled once it is in the log. If a majority of the new voters fails then, the cluster waits.
 // - Catch-up fails after a fixed number of rounds, even if the gap is shrinking. The change can be retried.
 // - The commit index is not saved, so a removed server that restarts may start elections again, and can lead briefly.
+// - Stickiness can keep a connected majority from electing a leader (see `LeaderStickiness`). Lesson 7's CheckQuorum
+//   ends that stall.
+// - A new leader contacts every former member in its log. One that missed its removal replies with a higher term, which
+//   costs one election. Lesson 7's PreVote keeps that term from rising.
 // - Reusing a server's ID after it has lost its disk is unsafe, even if it is removed first. While it catches up, it
 //   passes through old configurations in which it is a voter, and can elect a second leader there. Use a new ID.
 

@@ -9,6 +9,11 @@ extension Timer {
 /// Tracks whether a follower believes that a current leader exists, which makes it *sticky* (end of §6).
 ///
 /// Leader stickiness keeps a server that is unaware of its own removal from deposing one leader after another.
+///
+/// The price is that a follower stays loyal to a leader that cannot commit. Suppose that S1 leads four servers, and
+/// loses its links to S3 and S4. The other three are a connected majority, and in lesson 4 they would elect a leader.
+/// Here S2 still receives S1's heartbeats and ignores every candidate, so the cluster stalls until a link returns.
+/// Lesson 7 solves this with CheckQuorum, which makes S1 step down.
 public struct LeaderStickiness: Hashable, Sendable {
   /// Whether the server has heard from its leader within the minimum election timeout.
   public private(set) var isActive = false

@@ -37,7 +37,7 @@ public struct ServiceServer<Machine: StateMachine, Server: Reconfigurable>: Serv
   public static func boot(
     _ id: ServerID, in configuration: Configuration, settings: Settings, from disk: DiskImage
   ) throws(BootFailure) -> (ServiceServer, [Effect]) {
-    try checkLayers(with: disk)
+    try checkLayers()
     let (inner, requested) = try Server.boot(id, in: configuration, settings: settings, from: disk)
     var server = ServiceServer(inner, settings)
     let effects = server.performing(requested)
@@ -255,14 +255,10 @@ extension ServiceServer {
 
 extension ServiceServer {
   /// Refuses to start if the servers are nested in a way that cannot work. This is not part of the lesson.
-  private static func checkLayers(with disk: DiskImage) throws(BootFailure) {
+  private static func checkLayers() throws(BootFailure) {
     guard !Server.holdsStateMachine else {
       throw BootFailure(
         "the wrapped server already has a state machine; use only one `ServiceServer` or `ReadingServer`")
-    }
-    // A `Durable` below this layer would upgrade the file without converting the service's entries.
-    guard !disk.files.values.contains(where: { $0.starts(with: "RaftLab1".utf8) }) else {
-      throw BootFailure("the journal has format 1; to upgrade it, make `Durable` the outermost server")
     }
   }
 }

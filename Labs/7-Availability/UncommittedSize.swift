@@ -1,4 +1,3 @@
-import Holes
 import LogReplication
 import Vocabulary
 
@@ -22,15 +21,25 @@ public struct UncommittedSize: Hashable, Sendable {
     update(from: log)
   }
 
-  /// Brings the count up to date with the leader's log. It runs after every event, so its cost should depend only on
+  /// Brings the count up to date with the leader's log. It runs after every event, so its cost depends only on
   /// what has changed. Entries that were committed at the previous call may have been compacted since.
   public mutating func update(from log: Log) {
-    hole("7.6")
+    // Each entry is added once and subtracted once, with the same size. It is still in the log both times, because a
+    // leader never truncates its log and compacts only committed entries.
+    while last < log.last.index {
+      last = last.next
+      bytes += log[last].size
+    }
+    while committed < log.commitIndex {
+      committed = committed.next
+      bytes -= log[committed].size
+    }
   }
 
   /// Returns whether the leader may append an entry of `size` bytes. It may, unless that would leave it with several
   /// uncommitted entries that together exceed `limit`.
   public func admits(_ size: Int, limit: Int) -> Bool {
-    return hole("7.7", true)
+    // Without the first case, a command that is larger than the limit could never be accepted.
+    bytes == 0 || bytes + size <= limit
   }
 }

@@ -6,7 +6,7 @@
 // log it must apply first.
 //
 // Start with `ReadRounds` below and `LeaderReads.swift`. `ReadingServer.swift` takes a read from its arrival to its
-// response. Then read the two refinements, `LeaderLease.swift` and `ForwardedReads.swift`.
+// response. Then read the two refinements, `ForwardedReads.swift` and `LeaderLease.swift`.
 //
 // On a first reading, skip `ReadingClient.swift`, which balances load, and the forwarding in
 // `ReadingServer+Service.swift`.
@@ -65,8 +65,9 @@ public struct ReadRounds: Hashable, Sendable {
 
   /// Sends the request of the round in progress, if there is one (thesis §6.4).
   ///
-  /// The server calls this when the round begins, and again with every heartbeat, because messages can be lost. Each
-  /// call sends one message to every other voter that has yet to confirm the round, in any order, and nothing else.
+  /// The server calls this when the round begins, and again with every heartbeat, because messages can be lost. A call
+  /// sends one request to each server whose confirmation counts and is still missing, and has no other effect. The
+  /// round must be able to end even if a round trip takes longer than the heartbeat interval.
   public func ask(_ configuration: Configuration, into effects: inout Effects) {
     hole("8.3")
   }

@@ -27,13 +27,6 @@ extension ReadingServer {
     handle { service in service.resetPeers(to: voters) }
   }
 
-  /// Upgrades the entries and the snapshot of a format 1 journal.
-  public static func upgradeFormat1(
-    _ state: PersistentState, settings: Settings
-  ) throws(BootFailure) -> PersistentState {
-    try ServiceServer<Machine, Server>.upgradeFormat1(state, settings: settings)
-  }
-
   /// Always true: this server contains its own state machine.
   public static var holdsStateMachine: Bool { true }
   /// Whether the wrapped server writes to its disk.

@@ -18,8 +18,6 @@ public struct ReadingServer<Machine: ReadableMachine, Server: LeadershipTransfer
   public private(set) var service: ServiceServer<Machine, Server>
   /// The leader's read state, or nil if this server is not the leader.
   private var leading: LeaderReads?
-  /// The rounds of heartbeats that started the leader's latest leases.
-  private var heartbeats = HeartbeatRounds()
   /// The reads that this server will answer after getting a read index from the leader.
   private var forwarded = ForwardedReads()
   /// How long forwarded reads have been waiting without any of them being answered, in whole `.readRetry` intervals.
@@ -35,8 +33,7 @@ public struct ReadingServer<Machine: ReadableMachine, Server: LeadershipTransfer
   /// Starts a server.
   ///
   /// A restart must not break a promise on which a lease may depend (`LeaderLease`), nor keep the server from voting
-  /// for longer than such a promise can last. Only a server whose saved term is zero is taken to have promised nothing.
-  /// The leader may use leases even if this server's own settings do not.
+  /// for longer than such a promise can last. The leader may use leases even if this server's own settings do not.
   ///
   /// - Throws: `BootFailure` if the disk or the state machine's snapshot cannot be read.
   public static func boot(
@@ -47,8 +44,12 @@ public struct ReadingServer<Machine: ReadableMachine, Server: LeadershipTransfer
     var server = ReadingServer(service: service, id: id, settings: settings)
     var effects = Effects(requested)
     // If `Durable` is inside this server, the saved state is known only now that it has read its files.
-    let disk = Server.writesToDisk ? DiskImage(savedState: service.persistent) : disk
-    hole("8.13")
+    let saved = Server.writesToDisk ? service.persistent : disk.savedState
+    // A server saves a leader's term before it replies, so in term zero it has promised nothing. The vote and the log
+    // prove nothing, because a heartbeat changes neither.
+    if saved.term > .zero {
+      hole("8.13")
+    }
     server.advance(into: &effects)
     return (server, effects.list)
   }
@@ -73,16 +74,13 @@ public struct ReadingServer<Machine: ReadableMachine, Server: LeadershipTransfer
   public mutating func receive(_ message: Message, from sender: ServerID) -> [Effect] {
     guard admits(message) else { return [] }
     var effects = Effects(service.receive(message, from: sender))
+    updateLeadership(into: &effects)
     switch message {
-    case .appendEntriesReply(let reply) where reply.term == leading?.term && reply.outcome != .refused:
-      // A refusal is a reply to a request from an earlier term, so its request number is meaningless in this term.
-      guard let round = heartbeats.latest(upTo: reply.number, sentTo: sender) else { break }
-      leading?.lease.receivedReply(to: round, from: sender)
-    case .confirmLeadership(let request):
-      effects.send(.confirmLeadershipReply(request.reply(in: service.status.term)), to: sender)
-    case .confirmLeadershipReply(let reply): leading?.rounds.receive(reply, from: sender)
-    case .readIndex(let request): receiveReadIndex(request, from: sender, into: &effects)
-    case .readIndexReply(let reply): forwarded.receive(reply)
+    case .readIndex where isOverloaded: break
+    case .confirmLeadership, .confirmLeadershipReply, .readIndex, .readIndexReply:
+      receiveReadMessage(message, from: sender, into: &effects)
+    case .appendEntriesReply(let reply) where settings.reads.mode == .lease:
+      leading?.receivePromise(reply, from: sender)
     default: break
     }
     advance(into: &effects)
@@ -104,14 +102,14 @@ public struct ReadingServer<Machine: ReadableMachine, Server: LeadershipTransfer
   public mutating func timerFired(_ timer: Timer) -> [Effect] {
     let requested = service.timerFired(timer)
     var effects = Effects()
-    if timer == .heartbeat, settings.reads.mode == .lease { beginLease(with: requested, into: &effects) }
+    if timer == .heartbeat, settings.reads.mode == .lease {
+      let interval = settings.election.heartbeatInterval
+      leading?.beginLease(with: requested, every: interval, into: &effects)
+    }
     for effect in requested { effects.append(effect) }
     switch timer {
     case .heartbeat: leading?.rounds.ask(service.configuration, into: &effects)
-    case .firstLease, .secondLease:
-      leading?.lease.timerFired(timer)
-      // Heartbeats can be late, so counting them may overestimate how much of the newest lease is left.
-      heartbeats.untilRenewal = .zero
+    case .firstLease, .secondLease: leading?.leaseTimerFired(timer)
     case .stickiness: mayHavePromised = false
     case .readRetry:
       expireForwardedReads(into: &effects)
@@ -145,15 +143,11 @@ public struct ReadingServer<Machine: ReadableMachine, Server: LeadershipTransfer
     return (answer, effects.list)
   }
 
-  /// Runs after every event: detects leadership changes, advances the confirmation rounds, and answers the forwarded
-  /// reads that are ready.
+  /// Runs after every event: detects leadership changes, and advances the waiting reads.
   private mutating func advance(into effects: inout Effects) {
-    if leading?.term != service.ledTerm { updateLeadership(into: &effects) }
-    if leading?.rounds.count ?? 0 > 0 { advanceRounds(into: &effects) }
+    updateLeadership(into: &effects)
     let waiting = forwarded.count
-    if waiting > 0 {
-      for read in forwarded.takeReady(applied: service.replica.applied) { answer(read, into: &effects) }
-    }
+    if waiting + (leading?.rounds.count ?? 0) > 0 { advanceReads(into: &effects) }
     if waiting == 0 || forwarded.count < waiting { stalled = .zero }
   }
 
@@ -166,21 +160,58 @@ public struct ReadingServer<Machine: ReadableMachine, Server: LeadershipTransfer
   /// the settings. Otherwise only the leader may serve it, and its `ReadSettings.mode` determines whether the read
   /// bypasses the log.
   private func isRead(_ command: [UInt8], _ consistency: ReadConsistency?) -> Bool {
-    return hole("8.14", false)
+    // Without a consistency, a follower passes the command to the service, which redirects the client to the leader.
+    guard consistency != nil || (leading != nil && settings.reads.mode != .log) else { return false }
+    // Only the state machine knows which commands are read-only. They need no session, because executing one twice
+    // changes nothing.
+    return service.machine.read(command) != nil
   }
 
-  /// Handles a client's read, which must be linearizable unless it is `.stale` (thesis §6.4).
+  /// Takes a client's read as far toward its answer as this server can now (thesis §6.4).
   ///
-  /// A stale read is never delayed or refused, and its response is the only effect. Any other read needs a leader,
-  /// either this server or its `liveLeader`. Without one, the client is redirected, with no hint. That takes precedence
-  /// over `.busy`, the answer when `settings.service.pendingRequests` reads of any kind are already waiting here.
-  ///
-  /// A forwarded read's first ReadIndex is sent without delay. While forwarded reads are waiting, `.readRetry` must
-  /// expire once per heartbeat interval, however many more arrive. `askLeader` handles its expiry.
+  /// A stale read is never delayed or refused, and its response is the only effect. Any other read must be
+  /// linearizable, and is subject to `refusal`. Unless this server leads, it needs help from its `liveLeader`, which it
+  /// asks about this read without delay. For as long as such reads are waiting, `.readRetry` must expire once per
+  /// heartbeat interval, however many more arrive. `askLeader` handles its expiry.
   private mutating func receiveRead(
     _ read: PendingRead, _ consistency: ReadConsistency?, into effects: inout Effects
   ) {
     hole("8.15")
+  }
+
+  /// Handles ConfirmLeadership, ReadIndex and their replies, whose term the server has already adopted if it is newer
+  /// (thesis §6.4).
+  ///
+  /// Any of them can reach a server in any role, arbitrarily late. Every ConfirmLeadership gets a truthful reply. A
+  /// read that another server forwards to the leader is as linearizable as the leader's own. A request that this server
+  /// cannot serve is dropped, because its sender will ask again.
+  private mutating func receiveReadMessage(_ message: Message, from sender: ServerID, into effects: inout Effects) {
+    hole("8.22")
+  }
+
+  /// Takes all waiting reads as far toward their answers as this server safely can (thesis §6.4). This runs after every
+  /// event while reads are waiting: in `leading` at a leader, and in `forwarded` at any other server.
+  ///
+  /// On return, every read that a confirmation or a read index has released is finished, and none waits for a message
+  /// that will never come. Every round that can begin has begun and sent its requests, which the heartbeat resends.
+  /// However, no round begins while even a confirmed read could miss a completed write.
+  private mutating func advanceReads(into effects: inout Effects) {
+    hole("8.17")
+  }
+
+  /// The answer to a client's linearizable read if this server cannot accept one now, or else nil.
+  private var refusal: Response.Answer? {
+    // A server that is cut off fills up with reads. `.busy` would invite the client to try it again, so this check
+    // comes first.
+    guard leading != nil || liveLeader != nil else { return .redirected(to: nil) }
+    guard forwarded.count + (leading?.rounds.count ?? 0) < settings.service.pendingRequests else { return .busy }
+    return nil
+  }
+
+  /// Whether the leader has as many unconfirmed reads as all members together may have waiting. A leader that cannot
+  /// confirm reads keeps receiving new ones.
+  private var isOverloaded: Bool {
+    (leading?.rounds.count ?? 0) / max(1, service.configuration.members.count) >= settings.service.pendingRequests
   }
 
   /// Answers a read from the current local state. A failed server redirects the client instead.
@@ -201,73 +232,38 @@ public struct ReadingServer<Machine: ReadableMachine, Server: LeadershipTransfer
   /// index.
   private var commitIndex: Index { service.replica.applied }
 
-  /// Discards or creates the leader's read state when leadership changes.
+  /// Brings `leading` up to date with `service.ledTerm`, if the server has gained or lost leadership in this event, or
+  /// both. A new leader has just appended the first entry of its term.
   ///
-  /// A deposed leader redirects the clients whose reads were waiting for confirmation. A new leader takes over the
-  /// reads that it had forwarded as a follower and confirms them itself.
+  /// Nothing that was confirmed or promised in one term counts in another, and no client may be left waiting for
+  /// something that will never come. A deposed leader cannot serve the reads that it has not confirmed, so it redirects
+  /// those clients that are its own, to the leader that it now follows, if any. A new leader turns away none of the
+  /// reads that it accepted as a follower.
   private mutating func updateLeadership(into effects: inout Effects) {
-    for read in leading?.rounds.reads ?? [] where read.server == id {
-      respond(.redirected(to: service.status.role.followed), to: read, into: &effects)
-    }
-    leading = nil
-    heartbeats = HeartbeatRounds()
-    guard let term = service.ledTerm else { return }
-    leading = LeaderReads(by: id, in: term, first: service.status.last.index, settings)
-    for read in forwarded.removeAll() { leading?.rounds.add(read) }
-  }
-
-  /// Starts a lease with the requested heartbeats, unless the next heartbeats are still in the first half of the newest
-  /// lease.
-  ///
-  /// Each lease ends the one before last. If a short heartbeat interval set the pace, leases would end before a distant
-  /// quorum could acknowledge them. Starting fewer leases never makes one last longer than its timer, so it is safe.
-  private mutating func beginLease(with requested: [Effect], into effects: inout Effects) {
-    let interval = settings.election.heartbeatInterval
-    heartbeats.untilRenewal -= interval
-    guard heartbeats.untilRenewal < interval, let round = heartbeats.add(requested) else { return }
-    leading?.lease.begin(with: round, into: &effects)
-    // The lease's timer gives its duration.
-    if case .arm(_, let duration)? = effects.list.last { heartbeats.untilRenewal = duration.lowerBound / 2 }
+    guard leading?.term != service.ledTerm else { return }
+    hole("8.20")
   }
 
   /// Handles a linearizable read at the leader, for its own client or for another server (thesis §6.4, §6.4.1).
   ///
-  /// The read is completed in this call whenever the lease makes that safe, even if earlier reads are still waiting.
-  /// Otherwise it is left to `advanceRounds`.
+  /// The read is completed in this call whenever a lease makes that safe, even if earlier reads are still waiting.
+  /// Otherwise it is left to `advanceReads`.
   private mutating func confirm(_ read: PendingRead, into effects: inout Effects) {
+    guard settings.reads.mode == .lease else {
+      leading?.rounds.add(read)
+      return
+    }
     hole("8.16")
   }
 
-  /// Advances the confirmation rounds as far as the current configuration and the replies so far allow (thesis §6.4).
+  /// Finishes the leader's part in a read that it has confirmed (thesis §6.4).
   ///
-  /// This runs after every event while reads are waiting. On return, every read that can safely be completed has been
-  /// completed, and every round that can begin has begun. However, no round begins while the leader would be unable to
-  /// answer even a confirmed read. A round's requests are sent when it begins; the heartbeat resends them.
-  private mutating func advanceRounds(into effects: inout Effects) {
-    hole("8.17")
-  }
-
-  /// Finishes a confirmed read. If the client sent the read to this server, the server answers it. Otherwise it sends
-  /// the read index to the server that forwarded the read.
+  /// Only the server that received the read from its client answers it. That answer must reflect every write that
+  /// completed before the read began, and must not have to wait for an entry that may never be committed.
   private func complete(_ read: PendingRead, into effects: inout Effects) {
-    guard read.server != id else { return answer(read, into: &effects) }
-    // A failed server has not applied all committed entries, so its read index would be too low.
-    guard service.stateMachineFailure == nil else { return }
-    let reply = ReadIndex.Reply(term: service.status.term, read: read.id, index: commitIndex)
-    effects.send(.readIndexReply(reply), to: read.server)
-  }
-
-  /// Handles a ReadIndex request. A leader confirms the read like one from its own client; other servers ignore it.
-  ///
-  /// A leader that cannot confirm reads keeps receiving new ones, so it also ignores the request once it has as many
-  /// reads as all members together may have waiting.
-  private mutating func receiveReadIndex(
-    _ request: ReadIndex, from server: ServerID, into effects: inout Effects
-  ) {
-    guard (leading?.rounds.count ?? 0) / max(1, service.configuration.members.count) < settings.service.pendingRequests
-    else { return }
-    // The request may be from an earlier term. That is harmless: the leader confirms the read in its current term.
-    if leading != nil { confirm(PendingRead(request.read, at: server), into: &effects) }
+    // A failed server has not applied all committed entries, so it must not vouch for another server's read.
+    guard read.server == id || service.stateMachineFailure == nil else { return }
+    hole("8.21")
   }
 
   // MARK: Follower
@@ -301,36 +297,5 @@ extension ReadingServer: LeadershipTransferring {
     let (answer, effects) = handle { service in service.handle { server in server.transferLeadership(to: target) } }
     hole("8.19")
     return (answer, effects)
-  }
-}
-
-/// Numbers the rounds of heartbeats that start leases. Request numbers cannot identify a round, because the wrapped
-/// server may count its requests to each follower separately.
-private struct HeartbeatRounds: Hashable, Sendable {
-  private struct Round: Hashable, Sendable {
-    let number: RequestNumber
-    /// The number of the first request to each follower.
-    var requests: [ServerID: RequestNumber] = [:]
-  }
-
-  /// The last two rounds. No earlier one still has a lease.
-  private var rounds: [Round] = []
-  /// The time from the latest heartbeat until the newest lease is half over.
-  var untilRenewal = Duration.zero
-
-  /// Records the heartbeats among these effects as the next round, and returns its number, or nil if there are none.
-  mutating func add(_ effects: [Effect]) -> RequestNumber? {
-    var round = Round(number: RequestNumber((rounds.last?.number.number ?? 0) + 1))
-    for case .send(.appendEntries(let request), let follower) in effects where round.requests[follower] == nil {
-      round.requests[follower] = request.number
-    }
-    guard !round.requests.isEmpty else { return nil }
-    rounds = rounds.suffix(1) + [round]
-    return round.number
-  }
-
-  /// Returns the latest round that is known to have begun by the time that a request was sent.
-  func latest(upTo request: RequestNumber, sentTo follower: ServerID) -> RequestNumber? {
-    rounds.last { round in round.requests[follower].map { $0 <= request } ?? false }?.number
   }
 }

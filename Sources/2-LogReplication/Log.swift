@@ -4,11 +4,12 @@
 // matches the leader's, and the leader backs up until it finds that point. The leader also decides when an entry is
 // *committed*, which means that no future leader can lack it. Only committed entries are applied.
 //
-// Start with `Log` below, which is the follower's side. `Replication.swift` is the leader's, and ends with the commit
-// rule. `Progress.swift` tracks one follower, and `ReplicatingServer.swift` connects them to lesson 1.
+// The algorithm of Figure 2 comes first. Read `Log` below, which is the follower's side, down to "Refinements". Then
+// read `Replication.swift`, the leader's side, which begins with the commit rule, and `ReplicatingServer.swift`, which
+// connects both to lesson 1.
 //
-// On a first reading, skip what Figure 2 does without: conflict hints (`highestShared`), batch limits, the window and
-// the modes of `Progress`, and request numbers, which detect a lost disk.
+// On a first reading, skip the refinements in this file, and all of `Progress.swift` after its opening comment. They
+// add conflict hints, batches, a window of requests in flight, and request numbers.
 //
 // Known limits:
 // - A follower receives at most one window of entries per round trip. If a quorum is faster than that, a distant
@@ -77,24 +78,6 @@ public struct Log: Hashable, Sendable {
     // end of hole 2.1
   }
 
-  /// Returns the highest position, at or before the index of `position`, that this log could share with another log
-  /// that contains `position` (end of §5.3). The result is `base` if no entry qualifies.
-  ///
-  /// Nothing else is known about the other log, and `position` may lie far outside this log, on either side. Rule out
-  /// only what invariant 1 rules out. In particular, the entry at `position.index` still qualifies if its term is lower
-  /// than `position.term`.
-  public func highestShared(withLogThatHolds position: LogPosition) -> LogPosition {
-    // hole 2.2: return base
-    // Terms never decrease along a log, so up to `position` the other log has no term above `position.term`. That
-    // rules out our entries from higher terms, however many there are, and lets a repair skip whole terms.
-    let before = entries.prefix(max(0, min(entries.count, base.index.distance(to: position.index))))
-    // Our terms are sorted too, so a binary search finds the first entry that is ruled out.
-    let count = before.partitioningIndex { $0.term > position.term }
-    guard count > 0 else { return base }
-    return LogPosition(term: entries[count - 1].term, index: base.index.advanced(by: count))
-    // end of hole 2.2
-  }
-
   // MARK: Entries
 
   /// Appends an entry that this server created as leader, and returns its position.
@@ -127,24 +110,6 @@ public struct Log: Hashable, Sendable {
     entries.removeSubrange(offset(of: index)...)
     entries += missing
     // end of hole 2.3
-  }
-
-  /// Returns the entries for a request that continues after `index`, which must be between the base and the last index,
-  /// inclusive (thesis §10.2.2).
-  ///
-  /// The batch is as long as both limits allow, with bytes measured by `Entry.size`. It is empty only if the log ends
-  /// at `index`: an entry that is too large for any batch travels alone.
-  public func entries(after index: Index, limit: ReplicationSettings.Batch) -> [Entry] {
-    // hole 2.4: return []
-    let waiting = entries[offset(of: index.next)...].prefix(limit.entries)
-    var bytes = 0
-    let fitting = waiting.prefix { entry in
-      bytes += entry.size
-      return bytes <= limit.bytes
-    }
-    // An oversized entry that was never sent would block every entry after it.
-    return Array(fitting.isEmpty ? waiting.prefix(1) : fitting)
-    // end of hole 2.4
   }
 
   // MARK: Commitment
@@ -189,6 +154,44 @@ public struct Log: Hashable, Sendable {
 
   /// Converts a log index to an offset into `entries`.
   private func offset(of index: Index) -> Int { base.index.distance(to: index) - 1 }
+
+  // MARK: Refinements
+
+  /// Returns the highest position, at or before the index of `position`, that this log could share with another log
+  /// that contains `position` (end of §5.3). The result is `base` if no entry qualifies.
+  ///
+  /// Nothing else is known about the other log, and `position` may lie far outside this log, on either side. Rule out
+  /// only what invariant 1 rules out. In particular, the entry at `position.index` still qualifies if its term is lower
+  /// than `position.term`.
+  public func highestShared(withLogThatHolds position: LogPosition) -> LogPosition {
+    // hole 2.2: return base
+    // Terms never decrease along a log, so up to `position` the other log has no term above `position.term`. That
+    // rules out our entries from higher terms, however many there are, and lets a repair skip whole terms.
+    let before = entries.prefix(max(0, min(entries.count, base.index.distance(to: position.index))))
+    // Our terms are sorted too, so a binary search finds the first entry that is ruled out.
+    let count = before.partitioningIndex { $0.term > position.term }
+    guard count > 0 else { return base }
+    return LogPosition(term: entries[count - 1].term, index: base.index.advanced(by: count))
+    // end of hole 2.2
+  }
+
+  /// Returns the entries for a request that continues after `index`, which must be between the base and the last index,
+  /// inclusive (thesis §10.2.2).
+  ///
+  /// The batch is as long as both limits allow, with bytes measured by `Entry.size`. It is empty only if the log ends
+  /// at `index`: an entry that is too large for any batch travels alone.
+  public func entries(after index: Index, limit: ReplicationSettings.Batch) -> [Entry] {
+    // hole 2.4: return []
+    let waiting = entries[offset(of: index.next)...].prefix(limit.entries)
+    var bytes = 0
+    let fitting = waiting.prefix { entry in
+      bytes += entry.size
+      return bytes <= limit.bytes
+    }
+    // An oversized entry that was never sent would block every entry after it.
+    return Array(fitting.isEmpty ? waiting.prefix(1) : fitting)
+    // end of hole 2.4
+  }
 }
 
 extension Collection {

@@ -2,19 +2,22 @@ import Vocabulary
 
 /// The leader's replication state for one follower (Figure 2, volatile state on leaders; §5.3).
 ///
-/// A new leader optimistically assumes that the follower is up to date, and starts in *streaming* mode: it sends
-/// entries as soon as they are appended, without waiting for replies, until the window of in-flight requests is full.
-/// When the follower reports a conflict, the leader lowers `nextIndex` and switches to *probing* mode: it sends empty
-/// requests, one at a time, until it finds a position that both logs contain. Then it resumes streaming. etcd calls
-/// these modes `StateReplicate` and `StateProbe`.
-///
-/// The leader detects lost requests from heartbeat replies, because a heartbeat also carries the position just before
-/// `nextIndex`.
-///
-/// Replies can be delayed, duplicated or reordered, so the leader uses request numbers to recognize stale replies. If a
-/// follower no longer has an entry that it acknowledged, it has lost its disk, and the leader resets its progress.
+/// In the paper, this is two indexes. `nextIndex` is a guess: a new leader assumes that the follower is up to date, and
+/// sends entries from there. If the follower rejects them, the leader lowers `nextIndex` and tries again, until it
+/// reaches a position that both logs contain. `matchIndex` is knowledge: it rises only when the follower acknowledges
+/// entries, and it alone counts toward a commit.
 ///
 /// Invariant: `matchIndex` < `nextIndex` ≤ the leader's last index + 1.
+///
+/// Everything else refines that algorithm:
+///
+/// - *Pipelining.* The leader starts in *streaming* mode: it sends entries as soon as they are appended, without
+///   waiting for replies, until the window of in-flight requests is full. It detects lost requests from heartbeat
+///   replies, because a heartbeat also carries the position just before `nextIndex`.
+/// - *Probing.* After a conflict, the leader sends empty requests, one at a time, until the logs match. Then it resumes
+///   streaming. etcd calls these modes `StateReplicate` and `StateProbe`.
+/// - *Request numbers.* Replies can be delayed, duplicated or reordered, and their numbers show which are stale. If a
+///   follower no longer has an entry that it acknowledged, it has lost its disk, and the leader resets its progress.
 public struct Progress: Hashable, Sendable {
   private enum Mode: Hashable, Sendable {
     /// The leader is searching for the last position that both logs contain. `isAsked` is true once a probe is sent.
@@ -170,14 +173,11 @@ public struct Progress: Hashable, Sendable {
 
   /// Handles the discovery that the follower has lost its disk. `next` is the number of the leader's next request.
   ///
-  /// Afterward the follower counts as a replica of nothing. No reply that it sent before the loss can change that, but
-  /// its replies to future requests can. Backing up is left to `conflicted`, which the caller runs next.
+  /// Backing up is left to `conflicted`, which the caller runs next.
   private mutating func startOver(next: RequestNumber) {
-    // hole 2.10
     // Counting replicas that no longer exist could commit an entry that only a minority stores.
     matchIndex = .zero
     // Requests can be reordered, so any request sent so far may have been answered before the loss.
     firstNumber = next
-    // end of hole 2.10
   }
 }

@@ -28,72 +28,6 @@ public struct Replication: Hashable, Sendable {
     setFollowers(others, after: last)
   }
 
-  /// Replaces the set of followers. Existing followers keep their progress. For a new follower, `nextIndex` starts just
-  /// after `last`, the end of the leader's log.
-  public mutating func setFollowers(_ others: ServerSet, after last: LogPosition) {
-    followers = others.map { id in
-      followers.first { $0.follower == id } ?? Progress(of: id, after: last, next: nextNumber)
-    }
-  }
-
-  /// The servers that the leader replicates to.
-  public var servers: ServerSet { followers.reduce(into: []) { $0.insert($1.follower) } }
-
-  // MARK: Sending
-
-  /// Sends each follower as many new entries as its window allows, then advances the commit index. A leader that is a
-  /// quorum by itself commits its entries immediately.
-  public mutating func replicate(_ log: inout Log, in configuration: Configuration, into effects: inout Effects) {
-    for i in followers.indices { sendEntries(toFollowerAt: i, from: log, into: &effects) }
-    log.commit(through: commitIndex(of: log, in: configuration), into: &effects)
-  }
-
-  private mutating func sendEntries(toFollowerAt i: Int, from log: Log, into effects: inout Effects) {
-    while let request = followers[i].nextRequest(in: term, number: nextNumber, of: log, settings) {
-      nextNumber = nextNumber.next
-      effects.send(.appendEntries(request), to: followers[i].follower)
-    }
-  }
-
-  /// Sends every follower a heartbeat.
-  public mutating func sendHeartbeats(from log: Log, into effects: inout Effects) {
-    for progress in followers {
-      let heartbeat = progress.heartbeat(in: term, number: takeNumber(), of: log)
-      effects.send(.appendEntries(heartbeat), to: progress.follower)
-    }
-  }
-
-  /// Returns the next request number and increments the counter.
-  public mutating func takeNumber() -> RequestNumber {
-    defer { nextNumber = nextNumber.next }
-    return nextNumber
-  }
-
-  // MARK: Replies
-
-  /// Handles a follower's reply to an AppendEntries request (Figure 2, Leaders).
-  ///
-  /// Only a reply in the leader's term, from one of `followers`, has any effect. After such a reply, whatever its
-  /// outcome, the follower's progress and the log's commit index reflect everything that the leader knows.
-  ///
-  /// That follower, and no other, is also sent every request that is due. Those requests carry the up-to-date commit
-  /// index, and follow any `.apply` effects.
-  public mutating func receive(
-    _ reply: AppendEntries.Reply, from follower: ServerID, _ log: inout Log, in configuration: Configuration,
-    into effects: inout Effects
-  ) {
-    // hole 2.12
-    // This server may also have led an earlier term. A reply from that term says nothing about the logs as they are
-    // now, and its number could be mistaken for that of a current request.
-    guard reply.term == term, let i = followers.firstIndex(where: { $0.follower == follower }) else { return }
-    followers[i].receive(reply, log, next: nextNumber)
-    log.commit(through: commitIndex(of: log, in: configuration), into: &effects)
-    // The reply may have made room in the window, or called for a probe. Sending last lets the requests carry the new
-    // commit index. The other followers learn it from their next request or heartbeat.
-    sendEntries(toFollowerAt: i, from: log, into: &effects)
-    // end of hole 2.12
-  }
-
   // MARK: Commitment
 
   /// Returns the highest index that the leader may declare committed, which is never below the log's commit index.
@@ -125,6 +59,74 @@ public struct Replication: Hashable, Sendable {
     }
     return highest
     // end of hole 2.11
+  }
+
+  // MARK: Sending
+
+  /// Sends each follower as many new entries as its window allows, then advances the commit index. A leader that is a
+  /// quorum by itself commits its entries immediately.
+  public mutating func replicate(_ log: inout Log, in configuration: Configuration, into effects: inout Effects) {
+    for i in followers.indices { sendEntries(toFollowerAt: i, from: log, into: &effects) }
+    log.commit(through: commitIndex(of: log, in: configuration), into: &effects)
+  }
+
+  private mutating func sendEntries(toFollowerAt i: Int, from log: Log, into effects: inout Effects) {
+    while let request = followers[i].nextRequest(in: term, number: nextNumber, of: log, settings) {
+      nextNumber = nextNumber.next
+      effects.send(.appendEntries(request), to: followers[i].follower)
+    }
+  }
+
+  /// Sends every follower a heartbeat.
+  public mutating func sendHeartbeats(from log: Log, into effects: inout Effects) {
+    for progress in followers {
+      let heartbeat = progress.heartbeat(in: term, number: takeNumber(), of: log)
+      effects.send(.appendEntries(heartbeat), to: progress.follower)
+    }
+  }
+
+  // MARK: Replies
+
+  /// Handles a follower's reply to an AppendEntries request (Figure 2, Leaders).
+  ///
+  /// Only a reply in the leader's term, from one of `followers`, has any effect. After such a reply, whatever its
+  /// outcome, the follower's progress and the log's commit index reflect everything that the leader knows.
+  ///
+  /// That follower, and no other, is also sent every request that is due. Those requests carry the up-to-date commit
+  /// index, and follow any `.apply` effects.
+  public mutating func receive(
+    _ reply: AppendEntries.Reply, from follower: ServerID, _ log: inout Log, in configuration: Configuration,
+    into effects: inout Effects
+  ) {
+    // hole 2.12
+    // This server may also have led an earlier term. A reply from that term says nothing about the logs as they are
+    // now, and its number could be mistaken for that of a current request.
+    guard reply.term == term, let i = followers.firstIndex(where: { $0.follower == follower }) else { return }
+    followers[i].receive(reply, log, next: nextNumber)
+    log.commit(through: commitIndex(of: log, in: configuration), into: &effects)
+    // The reply may have made room in the window, or called for a probe. Sending last lets the requests carry the new
+    // commit index. The other followers learn it from their next request or heartbeat.
+    sendEntries(toFollowerAt: i, from: log, into: &effects)
+    // end of hole 2.12
+  }
+
+  // MARK: Followers
+
+  /// Replaces the set of followers. Existing followers keep their progress. For a new follower, `nextIndex` starts just
+  /// after `last`, the end of the leader's log.
+  public mutating func setFollowers(_ others: ServerSet, after last: LogPosition) {
+    followers = others.map { id in
+      followers.first { $0.follower == id } ?? Progress(of: id, after: last, next: nextNumber)
+    }
+  }
+
+  /// The servers that the leader replicates to.
+  public var servers: ServerSet { followers.reduce(into: []) { $0.insert($1.follower) } }
+
+  /// Returns the next request number and increments the counter.
+  public mutating func takeNumber() -> RequestNumber {
+    defer { nextNumber = nextNumber.next }
+    return nextNumber
   }
 
   /// Each follower's `matchIndex` and `nextIndex`, as reported in the server's status.

@@ -8,7 +8,7 @@
 // file, and `Recovery.swift` reads it back.
 //
 // On a first reading, skip `TermRuns.swift`, an optimization; the encodings in `Record.swift` and `Checksum.swift`;
-// `Durable+Forwarding.swift`; and everything about format versions.
+// and the extensions of `Durable` and `Journal`.
 //
 // Known limits:
 // - `boot` assumes that the files it is given are durable. After a process is killed, they can include writes that are
@@ -47,7 +47,7 @@ public struct Durable<Server: ReplicatedLog>: ReplicatedLog {
     guard !Server.writesToDisk else {
       throw BootFailure("the server inside `Durable` already writes to the disk; use only one `Durable`")
     }
-    let (recovery, repair) = try recover(from: disk, settings: settings)
+    let (recovery, repair) = try recover(from: disk)
     let (server, effects) = try Server.boot(
       id, in: configuration, settings: settings, from: DiskImage(savedState: recovery.state))
     var durable = Durable(server: server, journal: recovery.journal, saved: SavedState(recovery.state))
@@ -129,12 +129,11 @@ public struct Durable<Server: ReplicatedLog>: ReplicatedLog {
     // end of hole 3.7
   }
 
-  /// Reads the journal, and returns the effects that repair it. A file from an earlier release is also upgraded.
-  private static func recover(from disk: DiskImage, settings: Settings) throws(BootFailure) -> (Recovery, [Effect]) {
-    let (file, upgrade) = try Format1Journal.upgrading(disk.files[Journal.file], for: Server.self, settings: settings)
+  /// Reads the journal, and returns the effects that repair it.
+  private static func recover(from disk: DiskImage) throws(BootFailure) -> (Recovery, [Effect]) {
     do throws(CorruptJournal) {
-      let recovery = try Recovery(of: file)
-      return (recovery, upgrade + repairing(recovery.repair))
+      let recovery = try Recovery(of: disk.files[Journal.file])
+      return (recovery, repairing(recovery.repair))
     } catch {
       throw BootFailure(error.description)
     }

@@ -12,8 +12,7 @@ public struct Recovery: Hashable, Sendable {
   public private(set) var state = PersistentState()
   /// The journal, positioned to append after the last valid frame.
   public private(set) var journal = Journal()
-  /// The writes that truncate a torn tail or upgrade the file. They must precede all other writes. An upgrade has the
-  /// writes of `Journal.replace` without its syncs, so the caller must sync after each of them.
+  /// The writes that truncate a torn tail. They must precede all other writes.
   public private(set) var repair: [DiskWrite] = []
 
   /// Reads a journal.
@@ -24,10 +23,9 @@ public struct Recovery: Hashable, Sendable {
   ///
   /// - Parameter bytes: The contents of the file, or nil if the server is starting for the first time and has no file.
   /// - Throws: `CorruptJournal` with the offset of the first invalid frame and the reason, or with the format version
-  ///   if the file is too new for this release.
+  ///   if the file has another one.
   public init(of bytes: [UInt8]?) throws(CorruptJournal) {
     let bytes = bytes ?? []
-    if try upgradeIfFormat1(bytes) { return }
     let scan = Scan(bytes)
     var place = try scan.signatureEnd()
     // hole 3.6
@@ -60,7 +58,7 @@ package struct Scan {
   package func signatureEnd() throws(CorruptJournal) -> Int {
     let arrived = zip(bytes, Journal.signature).prefix { $0 == $1 }.count
     guard arrived < Journal.signature.count else { return arrived }
-    if let version = Journal.newerVersion(of: bytes) { throw CorruptJournal(newerVersion: version) }
+    if let version = Journal.version(of: bytes) { throw CorruptJournal(version: version) }
     guard isZero(from: arrived) else {
       throw CorruptJournal(at: 0, "the journal signature is missing")
     }
@@ -166,7 +164,7 @@ extension PersistentState {
   private var end: Index { base.index.advanced(by: entries.count) }
 }
 
-/// An error that occurs when a journal is damaged or was written by a newer release.
+/// An error that occurs when a journal is damaged or has another format version.
 public struct CorruptJournal: Error, Hashable, CustomStringConvertible {
   /// The name of the journal file.
   public let file = Journal.file
@@ -174,27 +172,32 @@ public struct CorruptJournal: Error, Hashable, CustomStringConvertible {
   public let offset: Int
   /// Why the journal cannot be read.
   public let reason: String
-  /// The file's format version if it is too new for this release, or nil if the file is damaged.
-  private let newerVersion: Int?
+  /// The file's format version if that is why it cannot be read, or nil if the file is damaged.
+  private let version: Int?
 
   init(at offset: Int, _ reason: String) {
     self.offset = offset
     self.reason = reason
-    newerVersion = nil
+    version = nil
   }
 
-  init(newerVersion: Int) {
+  init(version: Int) {
     offset = 0
-    reason = "it uses format \(newerVersion), but this release supports only up to format \(Journal.version)"
-    self.newerVersion = newerVersion
+    reason = "it uses format \(version), but this server reads format \(Journal.version)"
+    self.version = version
   }
 
   /// A message for the operator that gives the problem, its location and the remedy.
   public var description: String {
-    guard newerVersion == nil else {
+    if let version {
+      let isNewer = version > Journal.version
+      let remedy =
+        isNewer
+        ? "Start the server with the newer version"
+        : "Have the host convert it, with `boot(_:in:settings:upgrading:)` from the module Cluster"
       return """
-        The file "\(file)" was written by a newer version of RaftLabs: \(reason). Start the server with the newer \
-        version. Do not delete the file: a server that forgets its vote can vote twice in one term.
+        The file "\(file)" was written by \(isNewer ? "a newer" : "another") version of RaftLabs: \(reason). \
+        \(remedy). Do not delete the file: a server that forgets its vote can vote twice in one term.
         """
     }
     return """
@@ -203,18 +206,5 @@ public struct CorruptJournal: Error, Hashable, CustomStringConvertible {
       cluster and add it again with a new ID. Do not delete the file: a server that forgets its vote can vote twice in \
       one term.
       """
-  }
-}
-
-// MARK: Earlier releases
-
-extension Recovery {
-  /// Recovers a format 1 file and plans its rewrite, or returns false for any other file.
-  private mutating func upgradeIfFormat1(_ bytes: [UInt8]) throws(CorruptJournal) -> Bool {
-    // Only `Durable` upgrades a file that has nothing but the old signature.
-    guard let old = Format1Journal(bytes), bytes.count > Journal.signature.count else { return false }
-    state = try old.state()
-    for case .write(let write) in journal.replace(with: SavedState.allRecords(of: state)) { repair.append(write) }
-    return true
   }
 }

@@ -26,10 +26,9 @@ public struct TermRuns: Hashable, Sendable {
   /// Returns the highest index at which this log matches another log, which contains `entries` after the same base. If
   /// no entry matches, the result is the index of the base.
   ///
-  /// Either log may be the longer one. This runs after every event, and the logs can be very long, so it should examine
-  /// only a few entries, above all in the usual case that the other log is unchanged or has only grown (§5.3).
+  /// Either log may be the longer one. This runs after every event, and the logs can be very long, so it examines only
+  /// a few entries (§5.3).
   public func agreement(with entries: [Entry]) -> Index {
-    // hole 3.1: return base.index
     let start = base.index
     let end = min(last, start.advanced(by: entries.count))
     // By Log Matching, logs that have the same term at an index are identical up to that index. They therefore agree
@@ -47,7 +46,6 @@ public struct TermRuns: Hashable, Sendable {
       if agree(at: middle) { same = middle } else { different = middle }
     }
     return same
-    // end of hole 3.1
   }
 
   /// Returns the term of the entry at `index`, or nil if the log has no entry there.

@@ -95,8 +95,8 @@ public struct SnapshotStore: Hashable, Sendable {
   ///
   /// `term` is the server's current term. A term that is lower than the sender's is no reason to drop anything.
   public mutating func dropObsoleteChunks(in term: Term, _ log: Log) {
-    // hole 4.7
     guard let sent = incoming.term, let last = incoming.last else { return }
+    // hole 4.7
     // The remaining chunks from an earlier term would be refused. The length of the log proves nothing, because its
     // uncommitted entries may conflict with the snapshot.
     if sent < term || last.index <= log.commitIndex { incoming = IncomingSnapshot() }

@@ -17,6 +17,9 @@ public struct Leadership: Hashable, Sendable {
   public private(set) var isAwaited = false
   /// The number of heartbeats left in the grace period of the removed servers.
   private var removalPatience: Int
+  /// The former members whose grace period has ended. A later change does not renew it: such a server has probably
+  /// missed its removal, and its reply would depose the leader with the term that it has reached since.
+  private var abandoned: ServerSet = []
   private let settings: Settings
 
   /// Creates the state of a newly elected leader.
@@ -36,8 +39,8 @@ public struct Leadership: Hashable, Sendable {
   /// Returns the other servers that the leader replicates to: those that need the log, voters or not (§6).
   ///
   /// A server that is being added needs the log for as long as `catchUp` exists, even after catch-up has succeeded or
-  /// failed. Unlike in the paper, every former member that `history` still records also needs it, until the grace
-  /// period ends.
+  /// failed. Unlike in the paper, every former member that `history` still records also needs it, until it is
+  /// `abandoned`.
   public func recipients(_ history: ConfigurationHistory) -> ServerSet {
     // hole 5.9: return history.current.members.subtracting([leader])
     var recipients = history.current.members
@@ -45,30 +48,38 @@ public struct Leadership: Hashable, Sendable {
     if let catchUp { recipients.formUnion(catchUp.learners) }
     // A removed server stops starting elections once the log tells it that its removal is committed. It may already
     // have been shut down, so the leader does not try forever.
-    if removalPatience > 0 { recipients.formUnion(history.removed) }
+    recipients.formUnion(history.removed.subtracting(abandoned))
     return recipients.subtracting([leader])
     // end of hole 5.9
   }
 
   // MARK: Membership changes
 
-  /// Returns the reason to refuse `change`, or nil if the leader can start it (§6; thesis §4.1 and its erratum).
+  /// Returns the reason that no change can safely start now, or nil if one can (thesis §4.1 and its erratum).
   ///
-  /// `ChangeAnswer.Refusal` defines the reasons. If several apply, the first of these wins: `.tooEarly` (with either
-  /// method), `.anotherChange`, `.alreadyMember` or `.notMember`, `.noVoterLeft`, `.unchanged`, `.moreThanOne`. Only
-  /// voters are compared, so a learner can be added, and `.setLearners` changes nothing.
-  public func refusal(
-    of change: MembershipChange, _ history: ConfigurationHistory, _ log: Log
-  ) -> ChangeAnswer.Refusal? {
+  /// The quorums of any two configurations that can be in use at the same time must overlap. A configuration can be in
+  /// use without being in this leader's log, and a change can be under way without being in any log. The rule is the
+  /// same for both methods, and `.tooEarly` takes precedence over `.anotherChange`.
+  private func reasonToWait(_ history: ConfigurationHistory, _ log: Log) -> ChangeAnswer.Refusal? {
     // hole 5.10: return .tooEarly
-    let current = history.current
     // An earlier leader may have appended a configuration that is missing from this log. Its majorities and those of a
     // second single-server change need not overlap (the 2015 bug). Once an entry from this term is committed, no server
     // can be elected under that configuration.
     guard log.hasCommitted(in: term) else { return .tooEarly }
     // A change is in progress from its catch-up until C_new is committed. The log reveals one that another leader
     // started.
-    guard catchUp == nil, !current.isJoint, history.isCommitted(log) else { return .anotherChange }
+    guard catchUp == nil, !history.current.isJoint, history.isCommitted(log) else { return .anotherChange }
+    return nil
+    // end of hole 5.10
+  }
+
+  /// Returns the reason to refuse `change`, or nil if the leader can start it (§6). Only voters are compared, so a
+  /// learner can be added, and `.setLearners` changes nothing.
+  public func refusal(
+    of change: MembershipChange, _ history: ConfigurationHistory, _ log: Log
+  ) -> ChangeAnswer.Refusal? {
+    if let reason = reasonToWait(history, log) { return reason }
+    let current = history.current
     switch change {
     case .add(let id) where current.voters.contains(id): return .alreadyMember(id)
     case .remove(let id) where !current.voters.contains(id): return .notMember(id)
@@ -80,7 +91,6 @@ public struct Leadership: Hashable, Sendable {
     // Replacing one server with another keeps the size but counts as two changes: the majorities may not overlap.
     let isSingle = target.symmetricDifference(current.voters).count == 1
     return isSingle || settings.membership.method == .jointConsensus ? nil : .moreThanOne
-    // end of hole 5.10
   }
 
   /// Starts a change that `refusal` allows, on behalf of an administrator (thesis §4.2.1).
@@ -148,6 +158,7 @@ public struct Leadership: Hashable, Sendable {
 
   /// Updates the set of followers to match `recipients`.
   private mutating func updateFollowers(_ history: ConfigurationHistory, _ log: Log) {
+    abandoned = removalPatience == 0 ? history.removed : abandoned.intersection(history.removed)
     replication.setFollowers(recipients(history), after: log.last)
   }
 

@@ -29,8 +29,6 @@ public struct Client: ServiceClient {
   private var hasResponded = false
   /// Every server that has ever responded to a request while it was in progress.
   private var responders: ServerSet = []
-  /// The former member that had the latest turn.
-  private var lastFormerMember: ServerID?
   /// The number of "busy" responses since the client last got a result or left a busy server. It spans calls, because a
   /// call may run out of attempts first.
   private var busyResponses = 0
@@ -125,31 +123,14 @@ public struct Client: ServiceClient {
     if let attempts = settings.attempts, call.attempts >= attempts { return giveUp(into: &effects) }
     calls[0].attempts += 1
     hasResponded = false
-    asked = chooseServer()
+    // A client that has never reached a current member depends on the former ones, so it tries them all.
+    if !responders.isDisjoint(with: members) { routes.limitFormerMembers() }
+    asked = routes.nextServer(after: asked)
     effects.append(.armRetry(timeout))
     guard let asked else { return }
     var request = Request(number: lastNumber, .open)
     if let session { request = Request(number: lastNumber, .command(call.command, in: session)) }
     effects.append(.send(request, to: asked))
-  }
-
-  /// Returns the server for the next attempt.
-  ///
-  /// Former members are usually shut down, so each costs a timeout, and a long-lived client collects many of them. A
-  /// round therefore includes only one, in rotation, whose timeout doubles as the pause before the next round. Only a
-  /// client that has never reached any of the current members tries them all. The price is that if the members
-  /// fail and only one former member knows the leader, finding it takes several rounds.
-  private mutating func chooseServer() -> ServerID? {
-    guard let next = routes.nextServer(after: asked) else { return nil }
-    let isFormerMember = next != routes.leader && !members.contains(next)
-    guard isFormerMember, !responders.isDisjoint(with: members) else { return next }
-    lastFormerMember = routes.nextServer(after: lastFormerMember)
-    // The others forfeit their turns.
-    for _ in ServerID.allowedNumbers {
-      guard let other = routes.nextServer(after: lastFormerMember), other != lastFormerMember else { break }
-      routes.timedOut(other)
-    }
-    return lastFormerMember
   }
 
   /// Ends the current call, whose request has run out of attempts, with the most definite `CallOutcome` that is certain

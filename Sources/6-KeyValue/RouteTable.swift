@@ -3,7 +3,7 @@ import Vocabulary
 /// A client's view of the cluster: its servers and its current leader (thesis §6.1 and §6.2).
 ///
 /// Membership can change, so every response lists the members. Leader hints can be stale, so the client searches in
-/// rounds, in which each server has one turn. `Client` may end the turns of former members early.
+/// rounds, in which each server has one turn.
 public struct RouteTable: Hashable, Sendable {
   /// The members of the cluster.
   public private(set) var members: ServerSet
@@ -14,8 +14,10 @@ public struct RouteTable: Hashable, Sendable {
   /// Every server that has ever been in `members` or been presumed the leader because of a hint. These are the
   /// fallback: if no member can help, a former member may know the current configuration.
   private var known: ServerSet
-  /// The servers that have been tried without success in this round.
+  /// The servers whose turn in this round is over.
   private var tried: ServerSet = []
+  /// The former member that `limitFormerMembers` chose last.
+  private var lastFormerMember: ServerID?
 
   /// Creates a table whose initial members are `servers`.
   public init(_ servers: ServerSet) {
@@ -39,6 +41,19 @@ public struct RouteTable: Hashable, Sendable {
     // Continuing after `last` keeps a new round from always starting with the same server.
     return candidates.first { $0 > last } ?? candidates.min()
     // end of hole 6.10
+  }
+
+  /// Once every member has had its turn, leaves a turn to only one former member, which changes from round to round.
+  ///
+  /// Former members are usually shut down, so each costs a timeout, and a long-lived client collects many of them. The
+  /// one timeout doubles as the pause before the next round. The price is that if the members fail and only one former
+  /// member knows the leader, finding it takes several rounds.
+  mutating func limitFormerMembers() {
+    let untried = known.subtracting(tried)
+    guard leader == nil, untried.isDisjoint(with: members), let lowest = untried.min() else { return }
+    let chosen = untried.first { $0 > lastFormerMember ?? $0 } ?? lowest
+    lastFormerMember = chosen
+    tried.formUnion(untried.subtracting([chosen]))
   }
 
   /// Learns the members from a response, which lists them as of the configuration at `index` (thesis §6.1).

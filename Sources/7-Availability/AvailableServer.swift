@@ -106,8 +106,8 @@ public struct AvailableServer: LeadershipTransferring {
   }
 
   /// Returns false if the server must ignore `message` entirely, including its term. There are two such cases. First,
-  /// no candidate or pre-candidate may disrupt a working leader without that leader's consent (thesis §4.2.3, §9.6).
-  /// Second, as in lesson 5, a server with no configuration and an empty log ignores all candidates and pre-candidates,
+  /// no candidate or pre-candidate may disrupt a working leader, except in a transfer (thesis §4.2.3, §9.6). Second, as
+  /// in lesson 5, a server with no configuration and an empty log answers no candidate or pre-candidate at all,
   /// because it may have lost its disk.
   private func admits(_ message: Message) -> Bool {
     // hole 7.16: return true
@@ -182,13 +182,13 @@ public struct AvailableServer: LeadershipTransferring {
 
   /// Handles an administrator's request to transfer leadership to `target`, or to the best successor if that is nil.
   ///
-  /// `.notLeader` and then `.noCandidate` take precedence over the other refusals. An accepted transfer has the maximum
-  /// election timeout to finish, and sends TimeoutNow as soon as the target is ready (thesis §3.10).
+  /// The administrator gets the outcome of an accepted transfer within the maximum election timeout. The target starts
+  /// its election at the earliest moment at which it is known to be ready, and never sooner (thesis §3.10).
   public mutating func transferLeadership(to target: ServerID?) -> (TransferAnswer, [Effect]) {
-    // hole 7.20: return (.refused(.notLeader(nil)), [])
     guard let tenure else { return (.refused(.notLeader(elector.election.role.followed)), []) }
     guard let target = target ?? tenure.successor(in: configuration) else { return (.refused(.noCandidate), []) }
     if let refusal = tenure.refusal(ofTransferTo: target, history, log) { return (.refused(refusal), []) }
+    // hole 7.20: return (.refused(.noCandidate), [])
     var effects = Effects()
     self.tenure?.transfer = LeadershipTransfer(to: target)
     effects.arm(.transfer, settings.election.timeout.upperBound)
@@ -265,8 +265,10 @@ public struct AvailableServer: LeadershipTransferring {
   }
 
   /// Handles TimeoutNow, which acts like an election timeout, except that neither PreVote nor stickiness can delay the
-  /// election (thesis §3.10). The request has an effect only if it comes from the leader that this server follows, is
-  /// not outdated, and this server may start elections.
+  /// election (thesis §3.10).
+  ///
+  /// The request can be delayed or duplicated, and the membership may have changed since it was sent. It must lead to
+  /// at most one election, and only to one that the leader of this server's current term has asked for.
   private mutating func receiveTimeoutNow(
     _ request: TimeoutNow, from leader: ServerID, into effects: inout Effects
   ) {
@@ -289,8 +291,7 @@ public struct AvailableServer: LeadershipTransferring {
   /// because servers that join later can learn that configuration only from the log.
   private mutating func updateLeadership(into effects: inout Effects) {
     guard elector.isLeader else {
-      if tenure?.leadership.isAwaited == true { effects.append(.announce(.undecided)) }
-      if let transfer = tenure?.transfer { effects.append(.reportTransfer(.steppedDown(for: transfer.target))) }
+      tenure?.reportEnd(into: &effects)
       tenure = nil
       return
     }
@@ -312,10 +313,7 @@ public struct AvailableServer: LeadershipTransferring {
       effects.append(.announce(outcome))
       tenure?.leadership.announced()
     case .stepDown:
-      // A successor with the whole log wins without an election timeout. `LeaderState.handover` arranges for one.
-      if let successor = tenure?.successor(in: configuration) {
-        effects.send(.timeoutNow(TimeoutNow(term: elector.term)), to: successor)
-      }
+      tenure?.resign(from: configuration, into: &effects)
       elector.stepDown(into: &effects)
       updateLeadership(into: &effects)
     }
@@ -329,8 +327,10 @@ public struct AvailableServer: LeadershipTransferring {
     tenure?.leadership.replicate(&log, history, into: &effects)
   }
 
-  /// Ends a CheckQuorum period (thesis §6.2). A leader that has lost the quorum of its current configuration steps down
-  /// in its current term. Every period lasts for the maximum election timeout.
+  /// Ends a CheckQuorum period (thesis §6.2). Every period lasts for the maximum election timeout.
+  ///
+  /// A leader that cannot commit must stop standing in the way of a successor, and must not disturb that successor when
+  /// it reconnects. Any other leader stays, but can lose its quorum later.
   private mutating func checkQuorum(into effects: inout Effects) {
     // hole 7.19
     if tenure?.quorumCheck.endPeriod(of: elector.id, in: history.current) == true {

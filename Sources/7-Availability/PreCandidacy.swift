@@ -67,6 +67,8 @@ public struct PreCandidacy: Hashable, Sendable {
   public mutating func ask(
     _ election: Election, last: LogPosition, in configuration: Configuration, into effects: inout Effects
   ) {
+    // If this term was contested, the server has since followed a leader or voted, so the record is obsolete.
+    contested = nil
     // hole 7.2
     // A voter that granted an earlier round may have found a leader since. Many rounds can propose the same term, so
     // the term cannot tell them apart. The number can, because it keeps growing across terms.
@@ -77,8 +79,6 @@ public struct PreCandidacy: Hashable, Sendable {
     let question = PreVote(term: election.term.next, number: number, last: last)
     for voter in configuration.voters.subtracting([election.id]) { effects.send(.preVote(question), to: voter) }
     // end of hole 7.2
-    // If this term was contested, the server has since followed a leader or voted, so the record is obsolete.
-    contested = nil
   }
 
   /// Handles a reply from `voter`. A grant for the round in progress makes it a supporter, and no other reply changes
@@ -103,13 +103,11 @@ public struct PreCandidacy: Hashable, Sendable {
   /// Takes note of a vote request that the server has just answered. The server's log ends at `last`.
   ///
   /// The request *contests* the current term if it shows that this term has a candidate whose log disqualifies it from
-  /// getting this server's vote (§5.4.1). See `isContested` for the consequence. No other request changes anything.
+  /// getting this server's vote (§5.4.1). See `isContested` for the consequence.
   public mutating func observe(_ request: RequestVote, _ election: Election, last: LogPosition) {
-    // hole 7.4
     // The other voters may refuse this candidate too. It has already forced a new term, so there is no leader left for
     // PreVote to protect. A request from an older term belongs to an election that is over.
     if request.term == election.term, request.last < last { contested = election }
-    // end of hole 7.4
   }
 
   /// Returns whether the server may skip PreVote for its next election. It may if it refused a candidate with an

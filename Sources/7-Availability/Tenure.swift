@@ -23,34 +23,36 @@ public struct LeaderState: Hashable, Sendable {
     uncommitted = UncommittedSize(log)
   }
 
-  /// Returns the reason that the leader cannot append `entry` now, or nil if it can (thesis §3.10). A transfer takes
-  /// precedence over the limit in `settings`.
+  /// Returns the reason that the leader cannot append `entry` now, or nil if it can (thesis §3.10).
   public func postponement(of entry: Entry, _ settings: AvailabilitySettings) -> Postponement? {
-    // hole 7.11: return nil
     // The target might never catch up with a growing log. Even after TimeoutNow, one more entry could cost it votes.
     if let transfer { return .leadershipTransfer(to: transfer.target) }
     return uncommitted.admits(entry.size, limit: settings.uncommittedBytes) ? nil : .tooMuchUncommitted
-    // end of hole 7.11
   }
 
   // MARK: Leadership transfer
 
-  /// Returns the reason to refuse a transfer to `target`, or nil if it can start. In order of precedence, the reasons
-  /// are `.anotherTransfer`, `.membershipChange`, `.leadsAlready` and `.notVoter`.
-  ///
-  /// A membership change is in progress from the moment that this leader accepts it or finds it in the log, until its
-  /// final configuration is committed. The entry with the cluster's first configuration counts as a change too.
+  /// Returns the reason to refuse a transfer to `target`, or nil if it can start.
   public func refusal(
     ofTransferTo target: ServerID, _ history: ConfigurationHistory, _ log: Log
   ) -> TransferAnswer.Refusal? {
-    // hole 7.12: return .noCandidate
     if let transfer { return .anotherTransfer(to: transfer.target) }
+    guard !isChangingMembership(history, log) else { return .membershipChange }
+    guard target != leadership.leader else { return .leadsAlready }
+    return history.current.voters.contains(target) ? nil : .notVoter(target)
+  }
+
+  /// Returns whether a membership change keeps the leader from handing over now.
+  ///
+  /// A transfer must not lose anything that only this leader knows, and needs a log that has stopped growing and a
+  /// configuration that cannot be rolled back. It does not matter which leader began a change, or whether an
+  /// administrator is waiting for it.
+  private func isChangingMembership(_ history: ConfigurationHistory, _ log: Log) -> Bool {
+    // hole 7.12: return true
     // The catch-up phase leaves no trace in the log, so the next leader could not continue it. The later phases append
     // entries, which the target would have to receive.
     let isStable = leadership.catchUp == nil && !history.current.isJoint && history.isCommitted(log)
-    guard isStable else { return .membershipChange }
-    guard target != leadership.leader else { return .leadsAlready }
-    return history.current.voters.contains(target) ? nil : .notVoter(target)
+    return !isStable
     // end of hole 7.12
   }
 
@@ -58,19 +60,6 @@ public struct LeaderState: Hashable, Sendable {
   public func successor(in configuration: Configuration) -> ServerID? {
     let candidates = configuration.voters.intersection(quorumCheck.recentlyActive)
     return LeadershipTransfer.successor(among: candidates, leadership.replication.followers)
-  }
-
-  /// Returns the reason to postpone commands while the leader waits to commit its own removal, or else nil.
-  ///
-  /// If the log stops growing, the voters that commit the removal have the whole log, so one of them can take over at
-  /// once. Otherwise the successor could lose to a voter with a longer log. As in a transfer, the leader gives up after
-  /// about the maximum election timeout.
-  func handover(in configuration: Configuration, _ settings: ElectionSettings) -> Postponement? {
-    guard !configuration.voters.contains(leadership.leader), timeWithoutVote < settings.timeout.upperBound else {
-      return nil
-    }
-    // A leader that inherited its removal may not have heard from any voter yet.
-    return (successor(in: configuration) ?? configuration.voters.min()).map { .leadershipTransfer(to: $0) }
   }
 
   /// Sends TimeoutNow to the transfer's target if the target is ready.
@@ -81,9 +70,10 @@ public struct LeaderState: Hashable, Sendable {
 
   /// Takes note of a reply to AppendEntries or InstallSnapshot, which `leadership` has already processed.
   ///
-  /// A reply has an effect only if its term indicates that the sender follows this leader. Such a reply counts for
-  /// CheckQuorum (thesis §6.2). TimeoutNow can be lost, so once a transfer's target is ready, the leader sends it one
-  /// TimeoutNow for each such reply from it.
+  /// The term alone decides whether a reply shows that its sender is in contact with this leader. Only such a reply
+  /// counts for CheckQuorum (thesis §6.2), or advances a transfer. A transfer must survive a target that lags behind
+  /// and a TimeoutNow that is lost, without a timer of its own. Only a reply from the target triggers a TimeoutNow, and
+  /// at most one.
   public mutating func receivedReply(
     of replyTerm: Term, from follower: ServerID, _ log: Log, into effects: inout Effects
   ) {
@@ -96,17 +86,58 @@ public struct LeaderState: Hashable, Sendable {
     // end of hole 7.13
   }
 
+  // MARK: Stepping down
+
+  /// Handles the end of this leadership, whatever its cause. The server then discards this state.
+  ///
+  /// No administrator may be left waiting for the outcome of a change or a transfer, or be told one that could turn
+  /// out to be false.
+  func reportEnd(into effects: inout Effects) {
+    // hole 7.23
+    // The next leader may finish the change or lose it, and nobody can tell yet who will win the election.
+    if leadership.isAwaited { effects.append(.announce(.undecided)) }
+    if let transfer { effects.append(.reportTransfer(.steppedDown(for: transfer.target))) }
+    // end of hole 7.23
+  }
+
+  /// Runs just before the leader steps down because `configuration`, in which it has no vote, is committed (thesis
+  /// §4.2.2).
+  ///
+  /// The voters should not have to wait for an election timeout, even if some of them are down, nor split their votes.
+  /// This is not an administrator's transfer: it has no outcome, and the leader cannot wait for anything.
+  func resign(from configuration: Configuration, into effects: inout Effects) {
+    // hole 7.24
+    // A successor with the whole log wins without an election timeout. `handover` arranges for one.
+    if let successor = successor(in: configuration) {
+      effects.send(.timeoutNow(TimeoutNow(term: leadership.term)), to: successor)
+    }
+    // end of hole 7.24
+  }
+
+  /// Returns the reason to postpone commands while the leader has no vote in its current `configuration`, or nil if it
+  /// can accept them (thesis §4.2.2).
+  ///
+  /// When this leader resigns, its successor must have a log that can win, however busy the clients are. But if the
+  /// removal is slow to commit, clients must not wait forever: the leader stops postponing when `timeWithoutVote`
+  /// reaches the maximum election timeout. The reason names the likeliest successor, or any voter if none has replied.
+  func handover(in configuration: Configuration, _ settings: ElectionSettings) -> Postponement? {
+    guard !configuration.voters.contains(leadership.leader) else { return nil }
+    // hole 7.25: return nil
+    // If the log stops growing, the voters that commit the removal have the whole log. Otherwise the successor could
+    // lose to a voter with a longer log.
+    guard timeWithoutVote < settings.timeout.upperBound else { return nil }
+    // A leader that inherited its removal may not have heard from any voter yet.
+    return (successor(in: configuration) ?? configuration.voters.min()).map { .leadershipTransfer(to: $0) }
+    // end of hole 7.25
+  }
+
   // MARK: Membership changes
 
-  /// Returns the reason to refuse `change`, or nil if the leader can start it. `.leadershipTransfer` takes precedence
-  /// over lesson 5's reasons, which keep their order.
-  ///
-  /// `.setLearners` names all the learners that the cluster is to have, and demotes any voters among them. It has to
-  /// wait for its turn like any other change. Beyond that, only `.noVoterLeft` and `.unchanged` can apply to it.
+  /// Returns the reason to refuse `change`, or nil if the leader can start it. `.setLearners` names all the learners
+  /// that the cluster is to have, and demotes any voters among them.
   public func refusal(
     of change: MembershipChange, _ history: ConfigurationHistory, _ log: Log
   ) -> ChangeAnswer.Refusal? {
-    // hole 7.14: return .leadershipTransfer
     // A change appends entries, and the log must not grow during a transfer.
     guard transfer == nil else { return .leadershipTransfer }
     let refusal = leadership.refusal(of: change, history, log)
@@ -114,7 +145,6 @@ public struct LeaderState: Hashable, Sendable {
     guard case .setLearners(let learners) = change, refusal == .unchanged else { return refusal }
     guard !history.current.voters.subtracting(learners).isEmpty else { return .noVoterLeft }
     return learners == history.current.learners ? .unchanged : nil
-    // end of hole 7.14
   }
 }
 
@@ -122,8 +152,8 @@ extension Configuration {
   /// Returns the first configuration of the change `.setLearners(learners)`, starting from this one, which is not
   /// joint.
   ///
-  /// The result's learners are exactly `learners`, including any that still have a vote. It is joint (§6), with C_old
-  /// first, only if the change affects the voters, and then even if it affects just one.
+  /// The result's learners are exactly `learners`, including any that still have a vote. The change takes one step if
+  /// it leaves all quorums as they are. Otherwise it follows the paper's §6, even for one server, with C_old first.
   public func changingLearners(to learners: ServerSet) -> Configuration {
     // hole 7.15: return self
     // Learners count toward no quorum, so they can come and go in one step. A demotion is a removal from the voters:

@@ -98,9 +98,9 @@ public struct LeaderLease: Hashable, Sendable {
     leases.removeAll { $0.timer == timer }
   }
 
-  /// Gives up leases: from now on, none is valid in this term (thesis §6.4.1).
+  /// Handles the start of a leadership transfer, whose target can be elected despite all promises (thesis §6.4.1).
   ///
-  /// The server calls this when it accepts a leadership transfer.
+  /// No lease may be valid at any time at which that election can still happen, however the transfer ends.
   public mutating func revoke() {
     // hole 8.9
     // Sticky followers vote for the target of a transfer, so their promises no longer prevent an election. That stays

@@ -35,6 +35,37 @@ struct RemovedServers {
     }
   }
 
+  @Test("A later change does not let a former member depose the leader", .graded("§6, thesis §4.2.3"), .ungraded)
+  func laterChange() {
+    lab.examine(servers: 5, voters: [1, 2, 3, 4], link: .fifo, covering: .committedConfiguration) { cluster in
+      try cluster.elect(1, with: [2, 3])
+      try cluster.run(for: .milliseconds(100))
+      // S4 misses its removal, and its term keeps rising.
+      cluster.world { $0.cut(from: $0.servers, to: [4]) }
+      try cluster.commitChange(.remove(4), expectingVoters: [1, 2, 3])
+      try cluster.run(for: .seconds(3))
+      cluster.reconnect()
+
+      let term = cluster.term(1)
+      try cluster.commitChange(.add(5), expectingVoters: [1, 2, 3, 5])
+      try cluster.run(for: .seconds(1))
+      try require(
+        cluster.leads(1) && cluster.term(1) == term, .convention(.stickiness),
+        """
+        S5 was added long after S4's removal. Expected S1 to remain the leader of term \(term), but the state is: \
+        \(cluster.summary(of: cluster.running)).
+        """)
+
+      // A server that returns and is removed again gets another grace period.
+      try cluster.run(for: .seconds(1))
+      for change in [.remove(5), .add(5), .remove(5)] as [MembershipChange] {
+        try cluster.commitChange(change, expectingVoters: change == .add(5) ? [1, 2, 3, 5] : [1, 2, 3])
+        if change == .remove(5) { try cluster.run(for: .seconds(2)) }
+      }
+      try expectRemovalKnown(to: 5, in: cluster)
+    }
+  }
+
   /// Checks that a removed server has the configuration that removes it, and knows that it is committed.
   private func expectRemovalKnown(to victim: ServerID, in cluster: Cluster) throws {
     let index = cluster.committedConfigurationIndex

@@ -53,7 +53,7 @@ struct Compositions {
     checkPromise(ReadingServer<Store, Durable<AvailableServer>>.self)
   }
 
-  @Test("Two journals, two state machines, and an old journal below the service are refused", .graded("lesson 8"))
+  @Test("Two journals or two state machines are refused", .graded("lesson 8"))
   func refused() {
     lab.inspect {
       try expectRefusal(of: Durable<Durable<AvailableServer>>.self, naming: "only one `Durable`")
@@ -61,19 +61,13 @@ struct Compositions {
       try expectRefusal(of: ServiceServer<Store, ServiceServer<Store, AvailableServer>>.self, naming: "state machine")
       try expectRefusal(of: ServiceServer<Store, Durable<StoreServer>>.self, naming: "state machine")
       try expectRefusal(of: ReadingServer<Store, StoreServer>.self, naming: "state machine")
-      // "RaftLab1" is the header of a journal in an older format.
-      try expectRefusal(
-        of: ReadingServer<Store, Durable<AvailableServer>>.self, files: ["journal": bytes("RaftLab1")],
-        naming: "outermost")
     }
   }
 
-  /// Checks that a server refuses to boot from these files, with an error message that contains `remedy`.
-  private func expectRefusal<Server: RaftServer>(
-    of _: Server.Type, files: [String: [UInt8]] = [:], naming remedy: String
-  ) throws {
+  /// Checks that a server refuses to boot, with an error message that contains `remedy`.
+  private func expectRefusal<Server: RaftServer>(of _: Server.Type, naming remedy: String) throws {
     do {
-      _ = try Server.boot(1, in: Configuration(voters: [1]), settings: Settings(), from: DiskImage(files: files))
+      _ = try Server.boot(1, in: Configuration(voters: [1]), settings: Settings(), from: DiskImage())
     } catch {
       return try require(
         error.description.contains(remedy), .convention(.recovery), "Expected \"\(remedy)\" in the error: \(error)")

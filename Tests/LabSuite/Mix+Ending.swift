@@ -36,8 +36,8 @@ extension CheckedCluster where Server: Reconfigurable {
     try awaitStability()
     guard let configuration = leaderConfiguration else { return }
     let survivors = configuration.members.intersection(randomServers(probability: 0.4))
-    let isMajority = 2 * configuration.voters.intersection(survivors).count > configuration.voters.count
-    guard let id = survivors.min(), !isMajority else { return }
+    let lostVoters = configuration.voters.subtracting(survivors)
+    guard let id = survivors.min(), 2 * lostVoters.count >= configuration.voters.count else { return }
     for lost in servers.subtracting(survivors) { try crash(lost) }
     dropAll()
     try run(for: simulation.settings.election.timeout.upperBound * 3)

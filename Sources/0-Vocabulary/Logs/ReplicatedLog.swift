@@ -6,24 +6,9 @@ public protocol ReplicatedLog: RaftServer {
   /// committed once an entry is applied *at the returned position*. If an entry from another term is applied at that
   /// index, the command was lost.
   mutating func propose(_ command: [UInt8]) -> (Proposal, [Effect])
-
-  /// Converts the commands and the snapshot in a format 1 journal to this server's encoding.
-  ///
-  /// `Durable` calls this method before it rewrites such a journal. All servers must convert a given entry to the same
-  /// bytes.
-  ///
-  /// - Throws: `BootFailure` if the state cannot be converted. The journal is left unchanged.
-  static func upgradeFormat1(_ state: PersistentState, settings: Settings) throws(BootFailure) -> PersistentState
 }
 
 extension ReplicatedLog {
-  /// A server that does not interpret commands or snapshots has nothing to convert.
-  public static func upgradeFormat1(
-    _ state: PersistentState, settings: Settings
-  ) throws(BootFailure) -> PersistentState {
-    state
-  }
-
   /// Appends a command to the log only if the server is the leader of the given term.
   ///
   /// Use this method for a command that depends on a decision made as the leader of that term. In a later term the

@@ -1,21 +1,23 @@
-/// The scenario in which several of the student's servers first do their lesson's work, and the holes that it needs.
+/// The scenario in which several of the student's servers first do their lesson's work.
 ///
-/// `lab steps` checks that the test passes with these holes, and with no fewer.
+/// `lab steps` checks that the test first passes once the lesson's leading holes up to `lastHole` are filled.
 package struct FirstRun: Hashable, Sendable {
   package let test: String
-  /// The numbers of the holes within the lesson, in ascending order.
-  let holes: [Int]
+  let lastHole: Int
   /// What happens in the run, as a clause.
   package let goal: String
 
-  init(_ test: String, holes: [Int], goal: String) {
+  init(_ test: String, after lastHole: Int, goal: String) {
     self.test = test
-    self.holes = holes
+    self.lastHole = lastHole
     self.goal = goal
   }
 }
 
 extension Lesson {
-  /// The holes that `firstRun` needs, such as `6.19`.
-  package var firstRunHoles: [String] { firstRun?.holes.map { "\(number).\($0)" } ?? [] }
+  /// The holes that lead to `firstRun`, such as `6.19`, in the order in which they are filled.
+  package var firstRunHoles: [String] {
+    guard let last = firstRun.flatMap({ leadingHoles.firstIndex(of: $0.lastHole) }) else { return [] }
+    return leadingHoles[...last].map { "\(number).\($0)" }
+  }
 }

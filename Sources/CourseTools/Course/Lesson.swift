@@ -24,6 +24,10 @@ package struct Lesson: Hashable, Sendable {
   package var scenarioOrder: [String] = []
   /// The suites of its tests, in the order in which a student gets them to pass.
   var suiteOrder: [String] = []
+  /// The holes that a student fills first, in that order, starting with the lesson's idea. The rest follow by number.
+  var leadingHoles: [Int] = []
+  /// The holes that have become given code. A student's files may still have them, so their numbers are never reused.
+  var retiredHoles: [Int] = []
   /// The first test in which a cluster works, if it needs at most half of the holes.
   package var firstRun: FirstRun?
   /// The student's files that belong to both forms of the lesson.
@@ -137,7 +141,8 @@ package struct Lesson: Hashable, Sendable {
       suiteOrder: [
         "Logs", "Followers", "Commitment", "Leaderships", "Agreement", "Receiver", "Figures", "Repair", "LateReplies",
         "Pipelines", "Elections", "Failures", "Safety", "BadNetworks", "LongRuns",
-      ], requires: [1], components: [1], tools: [.demo, .quiz, .cluster, .search]),
+      ], leadingHoles: [1, 3, 5, 11], retiredHoles: [10], requires: [1], components: [1],
+      tools: [.demo, .quiz, .cluster, .search]),
     Lesson(
       number: 3, name: "Persistence", title: "Persistence",
       teaches: "The state that a server must save to disk before it replies (Figure 2)",
@@ -146,7 +151,7 @@ package struct Lesson: Hashable, Sendable {
       suiteOrder: [
         "Changes", "Frames", "Replays", "Recoveries", "Formats", "Writes", "Rewriting", "Restarts", "Crashes", "Safety",
         "LongRuns",
-      ], sharedFiles: ["Durable+Forwarding.swift"], requires: [2], layer: .journal, runsWith: [2],
+      ], retiredHoles: [1], sharedFiles: ["Durable+Forwarding.swift"], requires: [2], layer: .journal, runsWith: [2],
       tools: [.demo, .quiz, .cluster, .search],
       libraries: ["Format1"]),
     Lesson(
@@ -159,7 +164,8 @@ package struct Lesson: Hashable, Sendable {
         "SnapshotTransfers", "Compacting", "Installing", "Sending", "CatchingUp", "Restarts", "Safety", "LongRuns",
         "Outages",
       ],
-      firstRun: FirstRun("Compacting/basic", holes: [1, 2, 5, 7, 13, 16], goal: "the servers compact their logs"),
+      leadingHoles: [1, 5, 2, 8, 11, 13, 16, 4, 6],
+      firstRun: FirstRun("Compacting/basic", after: 16, goal: "the servers compact their logs"),
       sharedFiles: ["Durable+Compaction.swift"], requires: [3], runsWith: [3], components: [1, 2],
       tools: [.demo, .quiz, .cluster, .search]),
     Lesson(
@@ -183,7 +189,8 @@ package struct Lesson: Hashable, Sendable {
         "Stores", "SessionTable", "Replicas", "Routes", "Calls", "Requests", "SessionStories", "DeposedLeaders",
         "ClientStories", "Partitions", "Restarts", "ClusterChanges", "OtherServices", "Safety", "LongRuns", "Stalls",
       ],
-      firstRun: FirstRun("Requests/applied", holes: [1, 2, 3, 4, 5, 6, 9, 19, 20], goal: "the servers serve a client"),
+      leadingHoles: [3, 4, 5, 2, 1, 6, 9, 19, 20],
+      firstRun: FirstRun("Requests/applied", after: 20, goal: "the servers serve a client"),
       sharedFiles: [
         "KeyValueServer.swift", "ServiceServer+Forwarding.swift", "StateMachine.swift", "StoreCommand.swift",
         "StoreResult.swift",
@@ -195,11 +202,12 @@ package struct Lesson: Hashable, Sendable {
       scenarioOrder: ["5-disruptive-server", "7-pre-vote", "7-constrained-election", "7-transfer"],
       suiteOrder: [
         "PreCandidacies", "QuorumChecks", "UncommittedSizes", "TransferParts", "Tenures", "PreVotes", "LostQuorums",
-        "Transfers", "Successors", "Learners", "Limits", "MixedClusters", "ForcedResets", "HealthyClusters",
-        "EarlierLessons", "Safety", "LongRuns", "Stalls", "Handovers", "Priorities",
+        "Transfers", "Successors", "Handovers", "Learners", "Limits", "MixedClusters", "ForcedResets",
+        "HealthyClusters",
+        "EarlierLessons", "Safety", "LongRuns", "Stalls", "Priorities",
       ],
-      firstRun: FirstRun(
-        "PreVotes/twoCandidates", holes: [1, 2, 3, 4, 6, 16, 17, 18], goal: "the servers elect a leader with PreVote"),
+      leadingHoles: [1, 2, 3, 16, 17, 18, 5, 13, 19, 23], retiredHoles: [4, 6, 7, 11, 14],
+      firstRun: FirstRun("PreVotes/twoCandidates", after: 18, goal: "the servers elect a leader with PreVote"),
       sharedFiles: ["Durable+Transfer.swift"], requires: [5], runsWith: [3], components: [1, 2, 4, 5],
       tools: [.demo, .quiz, .cluster, .search]),
     Lesson(
@@ -208,9 +216,13 @@ package struct Lesson: Hashable, Sendable {
       publication: .thesis, reading: "§6.4 and §6.4.1",
       scenarioOrder: ["6-reads-in-the-log", "8-stale-read", "8-write-and-read", "8-lease", "8-unequal-clocks"],
       suiteOrder: [
-        "ReadCommands", "Rounds", "LeaseParts", "ForwardedParts", "LeaderReading", "ReadingAnywhere", "Leases",
+        "Rounds", "ReadCommands", "ReadPaths", "ForwardedParts", "LeaseParts", "LeaderReading", "ReadingAnywhere",
+        "Leases",
         "StaleReads", "Safety", "LongRuns", "Detours", "Stalls", "Renewals", "Compositions",
-      ], sharedFiles: ["ReadableMachine.swift", "ReadingClient.swift", "ReadingServer+Service.swift"],
+      ], leadingHoles: [2, 3, 4, 5, 10, 1, 20, 15, 17, 22, 21, 11, 12, 18, 6, 9, 7, 8, 16, 13, 19, 23],
+      retiredHoles: [14],
+      firstRun: FirstRun("LeaderReading/rounds", after: 21, goal: "the leader answers a read without its log"),
+      sharedFiles: ["ReadableMachine.swift", "ReadingClient.swift", "ReadingServer+Service.swift"],
       requires: [6, 7],
       layer: .reads, runsWith: [3, 6, 7], components: [1, 5, 6, 7], tools: [.demo, .quiz, .cluster]),
     Lesson(
@@ -223,8 +235,8 @@ package struct Lesson: Hashable, Sendable {
         "Interruptions",
         "Safety", "LongRuns",
       ],
-      firstRun: FirstRun(
-        "Writing/slowNode", holes: [1, 2, 3, 4, 10, 11], goal: "a writer stores edits on a quorum of nodes"),
+      leadingHoles: [1, 2, 3, 4, 10, 11],
+      firstRun: FirstRun("Writing/slowNode", after: 11, goal: "a writer stores edits on a quorum of nodes"),
       requires: [3], layer: .journalNode, components: [1, 3], isOptional: true, libraries: ["JournalProtocol"],
       checkers: ["JournalRules"]),
     Lesson(
@@ -237,8 +249,8 @@ package struct Lesson: Hashable, Sendable {
         "Clients", "Migrations", "Movers", "Reconfigurations", "Interruptions", "Safety", "LongRuns", "ServerLists",
         "Evictions",
       ],
-      firstRun: FirstRun(
-        "Duplicates/moved", holes: [3, 4, 5, 6, 7, 8, 9, 10], goal: "a shard moves between two groups"),
+      leadingHoles: [3, 6, 7, 8, 4, 9, 10, 5],
+      firstRun: FirstRun("Duplicates/moved", after: 5, goal: "a shard moves between two groups"),
       sharedFiles: ["ShardServer+Forwarding.swift", "StoreCommand+Shards.swift"], requires: [8], layer: .shards,
       runsWith: [3, 6, 7, 8], components: [6, 7, 8], isOptional: true, libraries: ["ShardProtocol"],
       checkers: ["ShardRules"]),

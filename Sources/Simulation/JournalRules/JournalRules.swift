@@ -173,5 +173,5 @@ extension JournalReply {
 
 extension ServerSet {
   /// Returns whether more than half of these servers satisfy the condition.
-  func majoritySatisfies(_ condition: (ServerID) -> Bool) -> Bool { 2 * filter(condition).count > count }
+  func majoritySatisfies(_ condition: (ServerID) -> Bool) -> Bool { filter(condition).count > count / 2 }
 }

@@ -1,5 +1,5 @@
-// The Format1 module converts the contents of journals that the first release of the course wrote. Lessons 3 and 6 call
-// it when a server starts. `Notes/reference/upgrading.md` describes the upgrade.
+// The Format1 module converts the contents of journals in format 1. The host calls it before a server sees its disk
+// (see `Format1Journal` in the module Cluster). `Notes/reference/upgrading.md` describes the upgrade.
 
 import Bytes
 import Vocabulary

@@ -26,6 +26,24 @@ package enum Format1Service {
   }
 }
 
+extension ReplicatedLog {
+  /// Converts the commands and the snapshot of a journal in format 1 to this server's encoding. A server that contains
+  /// a state machine is taken to have lesson 6's sessions. No other server interprets commands or snapshots.
+  ///
+  /// - Throws: `BootFailure` if the snapshot does not begin with sessions in format 1.
+  package static func upgradeFormat1(_ state: PersistentState, settings: Settings) throws(BootFailure)
+    -> PersistentState
+  {
+    guard holdsStateMachine else { return state }
+    let lifetime = settings.service.sessions.lifetime.components
+    var limits: [UInt8] = []
+    limits.append(number: lifetime.seconds * 1000 + lifetime.attoseconds / 1_000_000_000_000_000)
+    limits.append(number: UInt64(settings.service.sessions.count))
+    limits.append(number: UInt64(Int.max))
+    return try Format1Service.converting(state, limits: limits)
+  }
+}
+
 extension Entry {
   /// Appends the limits to a command that opens a session. In format 1, such a command consists of the time (8 bytes),
   /// the request number (8 bytes) and the kind (one byte, with the value 1).

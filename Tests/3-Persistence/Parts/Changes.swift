@@ -28,7 +28,7 @@ struct Changes {
     ([1, 2, 3, 4], [1, 2, 3, 5, 5], 3), ([2, 2, 2, 2, 2], [2, 2, 2, 3, 3], 3),
   ]
 
-  @Test("Two logs match up to the last index at which their terms are equal", .graded("§5.3"))
+  @Test("Two logs match up to the last index at which their terms are equal", .graded("§5.3"), .ungraded)
   func agreement() {
     lab.inspect {
       for (saved, current, expected) in tracked(Self.logs) {
@@ -47,7 +47,9 @@ struct Changes {
     ([2, 2, 3, 3], [2, 2, 4, 4, 4], 5),
   ]
 
-  @Test("The last matching index is also correct for logs that start after a snapshot", .graded("§7, Log Matching"))
+  @Test(
+    "The last matching index is also correct for logs that start after a snapshot", .graded("§7, Log Matching"),
+    .ungraded)
   func agreementAfterSnapshot() {
     lab.inspect {
       for (saved, current, expected) in tracked(Self.compactedLogs) {
@@ -64,7 +66,7 @@ struct Changes {
     }
   }
 
-  @Test("`TermRuns` returns the correct term for every index after appends and truncations", .graded("§5.3"))
+  @Test("`TermRuns` returns the correct term for every index after appends and truncations", .graded("§5.3"), .ungraded)
   func termRuns() {
     lab.inspect {
       var runs = TermRuns(of: entries([1, 1, 3, 3, 4], after: 3), after: at(1, 3))

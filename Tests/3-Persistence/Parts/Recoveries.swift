@@ -211,7 +211,7 @@ struct Recoveries {
   @Test("A file without the current signature is rejected", .graded("Notes/reference/journal-format.md"))
   func otherFile() {
     lab.inspect {
-      for text in tracked(["RaftLab1", "RaftLab3 and more", "#!/bin/sh", "Hello", "Raft"]) {
+      for text in tracked(["RaftLab3 and more", "#!/bin/sh", "Hello", "Raft"]) {
         // "Raft" is a prefix of the signature, "RaftLab2", so that file is a torn journal.
         guard text != "Raft" else {
           let recovery = try Recovery(of: Array(text.utf8))

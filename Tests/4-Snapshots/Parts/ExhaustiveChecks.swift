@@ -142,8 +142,15 @@ enum ExhaustiveChecks {
     check.query("snapshotReceivers") { $0.replication.snapshotReceivers }
     check.query("the followers' match indices") { $0.replication.followers.map(\.matchIndex) }
     check.query("delaysCompaction") { $0.replication.delaysCompaction(of: $0.log) }
-    check.call("sendSnapshots") { leader, _ in
-      leader.handle { $0.replication.sendSnapshots(wholeSnapshot, after: $0.log.base, into: &$1) }
+    for followers in [[3], [2, 3]] as [ServerSet] {
+      check.call("receive(an AppendEntries reply, from: \(followers))") { leader, _ in
+        leader.handle { leader, effects in
+          let reply = AppendEntries.Reply(term: 3, outcome: .refused)
+          for id in followers {
+            leader.replication.receive(reply, from: id, &leader.log, in: configuration, wholeSnapshot, into: &effects)
+          }
+        }
+      }
     }
     check.call("sendHeartbeats") { leader, _ in
       leader.handle { $0.replication.sendHeartbeats(from: $0.log, into: &$1) }

@@ -43,23 +43,21 @@ struct SnapshotTransfers {
       collectEffects { replication, log, _, effects in replication.sendHeartbeats(from: log, into: &effects) }
     }
 
-    /// Calls `sendSnapshots`, and describes the chunks that it sends.
-    mutating func sendSnapshots() -> [String] {
-      let effects = collectEffects { replication, log, snapshot, effects in
-        replication.sendSnapshots(snapshot, after: log.base, into: &effects)
-      }
-      return describeChunks(in: effects)
+    /// Delivers an AppendEntries reply from each of these followers, and describes the chunks that the leader sends.
+    /// The replies say nothing new about the followers' logs.
+    mutating func hear(from followers: ServerSet) -> [String] {
+      describeChunks(in: followers.flatMap { receive(AppendEntries.Reply.Outcome.refused, from: $0, to: lastRequest) })
     }
 
-    /// Calls `sendSnapshots` on a leader whose followers all need the snapshot.
+    /// Has all followers reply to a leader whose snapshot they need.
     mutating func startTransfers() {
-      let sent = sendSnapshots()
       let expected = replication.servers
+      let sent = hear(from: expected)
       let found = replication.snapshotReceivers
       checkSetup(
         found == expected && sent.count == expected.count,
         """
-        The logs of \(expected) end before the leader's base, \(log.base). Expected `sendSnapshots` to start a \
+        \(expected) replied to the leader, and their logs end before its base, \(log.base). Expected it to start a \
         transfer and send one chunk to each, but it started transfers to \(found) and sent \
         \(count(sent.count, "chunk")).
         """)
@@ -88,11 +86,13 @@ struct SnapshotTransfers {
 
   /// Returns a leader with the given base and no snapshot yet, which has already learned each follower's last
   /// index.
-  private func makeLeader(followersEndingAt lastIndexes: [ServerID: Index], base: Index = 9) -> Leader {
+  private func makeLeader(followersEndingAt lastIndexes: [ServerID: Index], base: Index = 9, maxLogSize: Int = 200)
+    -> Leader
+  {
     let log = Log(entries([Term](repeating: 1, count: base.distance(to: 10)), after: base), after: at(1, base))
     let replication = Replication(
       by: 1, in: 3, to: ServerSet(lastIndexes.keys), after: at(1, 10), settings: ReplicationSettings(window: 4))
-    let settings = SnapshotSettings(chunkSize: 10, maxLogSize: 200)
+    let settings = SnapshotSettings(interval: nil, chunkSize: 10, maxLogSize: maxLogSize)
     var leader = Leader(replication: CompactedReplication(replication, settings: settings), log: log)
     if !lastIndexes.isEmpty { probeFollowers(endingAt: lastIndexes, from: &leader) }
     return leader
@@ -130,14 +130,15 @@ struct SnapshotTransfers {
   func lagging() {
     lab.inspect {
       var leader = makeLeader(followersEndingAt: [2: 3, 3: 8, 4: 9, 5: 10])
-      try expectChunks(leader.sendSnapshots(), [], "S2 and S3 need a snapshot, but the leader has none")
+      try expectChunks(leader.hear(from: [2, 3]), [], "S2 and S3 need a snapshot, but the leader has none")
 
       leader.snapshot = newerSnapshot
-      try expectChunks(
-        leader.sendSnapshots(), ["S2: 1.9 from byte 0", "S3: 1.9 from byte 0"],
-        "The leader's base is 1.9, and the logs of S2 to S5 end at indexes 3, 8, 9 and 10")
+      let context = "The leader's base is 1.9, and the logs of S2 to S5 end at indexes 3, 8, 9 and 10"
+      try expectChunks(leader.hear(from: [2]), ["S2: 1.9 from byte 0"], "\(context). Only S2 replied")
+      try expect(receivers: [2], leader, "\(context). Only S2 replied")
+      try expectChunks(leader.hear(from: [3, 4, 5]), ["S3: 1.9 from byte 0"], "\(context). S3 to S5 replied")
       try expect(receivers: [2, 3], leader, "S2 and S3 were sent the first chunk")
-      try expectChunks(leader.sendSnapshots(), [], "`sendSnapshots` was called again during the transfers to S2 and S3")
+      try expectChunks(leader.hear(from: [2, 3]), [], "S2 and S3 replied to AppendEntries during their transfers")
     }
   }
 
@@ -147,12 +148,13 @@ struct SnapshotTransfers {
       var leader = makeLeader(followersEndingAt: [2: 3], base: 5)
       leader.snapshot = olderSnapshot
       try expectChunks(
-        leader.sendSnapshots(), ["S2: 1.5 from byte 0"], "The leader's base is 1.5, and S2's log ends at index 3")
+        leader.hear(from: [2]), ["S2: 1.5 from byte 0"], "The leader's base is 1.5, and S2's log ends at index 3")
 
       leader.snapshot = newerSnapshot
       leader.log = Log(entries([1], after: 9), after: at(1, 9))
       leader.replication.setFollowers([2, 3], after: at(1, 10))
       probeFollowers(endingAt: [3: 8], from: &leader)
+      _ = leader.hear(from: [2])
 
       let transfers = leader.replication.outgoing.map { "\($0.follower): \($0.snapshot.last)" }.sorted()
       try require(
@@ -175,7 +177,7 @@ struct SnapshotTransfers {
       leader.startTransfers()
 
       _ = leader.receive(AppendEntries.Reply.Outcome.matched(through: 9), from: 3, to: leader.lastRequest)
-      try expectChunks(leader.sendSnapshots(), [], "S3 reported that its log matches through index 9")
+      try expectChunks(leader.hear(from: [3]), [], "S3 reported that its log matches through index 9")
       try expect(receivers: [2], leader, "During its transfer, S3 reported that its log matches through index 9")
 
       leader.replication.setFollowers([3], after: at(1, 10))
@@ -283,7 +285,9 @@ struct SnapshotTransfers {
     }
   }
 
-  @Test("Compaction is postponed for ten heartbeats after each InstallSnapshot reply", .graded("§7"))
+  @Test(
+    "Compaction is postponed for ten heartbeats after a transfer starts, and after each InstallSnapshot reply",
+    .graded("§7"))
   func delay() {
     lab.inspect {
       var newLeader = makeLeader(followersEndingAt: [:])
@@ -293,7 +297,7 @@ struct SnapshotTransfers {
         var leader = makeLeader(followersEndingAt: [2: 3, 3: 8])
         leader.snapshot = newerSnapshot
         leader.startTransfers()
-        try expect(delay: 0, &leader, "S2 and S3 were sent their first chunks and have not replied")
+        try expect(delay: 10, &leader, "S2 and S3 were sent their first chunks and have not replied")
 
         _ = leader.receive(.received(last: at(1, 9), bytes: 10), from: 2, to: leader.lastRequest)
         for _ in 1...8 { _ = leader.sendHeartbeats() }
@@ -328,12 +332,11 @@ struct SnapshotTransfers {
   @Test("A log that reaches the size limit is compacted even during a transfer", .graded("§7"))
   func largestLog() {
     lab.inspect {
-      var leader = makeLeader(followersEndingAt: [2: 3])
-      leader.snapshot = newerSnapshot
-      leader.startTransfers()
-      _ = leader.receive(.received(last: at(1, 9), bytes: 10), from: 2, to: leader.lastRequest)
-
-      for (size, isDelayed) in tracked([(199, true), (200, false), (300, false)]) {
+      let cases = [(200, 399, true), (200, 400, false), (500, 499, true), (500, 500, false), (500, 600, false)]
+      for (maxLogSize, size, isDelayed) in tracked(cases) {
+        var leader = makeLeader(followersEndingAt: [2: 3], maxLogSize: maxLogSize)
+        leader.snapshot = newerSnapshot
+        leader.startTransfers()
         // An entry is 17 bytes larger than its command.
         let firstEntry = Entry(term: 1, .command([UInt8](repeating: 0, count: 100 - 17)))
         let secondEntry = Entry(term: 1, .command([UInt8](repeating: 0, count: size - 100 - 17)))
@@ -341,8 +344,8 @@ struct SnapshotTransfers {
         try require(
           leader.replication.delaysCompaction(of: log) == isDelayed, .convention(.compaction),
           """
-          S2 is receiving a snapshot, `maxLogSize` is 200 bytes, and the log has \(size) bytes. Expected \
-          `delaysCompaction` to return \(isDelayed), but it returned \(!isDelayed).
+          S2 is receiving a snapshot of 100 bytes, `maxLogSize` is \(maxLogSize) bytes, and the log has \(size) bytes. \
+          Expected `delaysCompaction` to return \(isDelayed), but it returned \(!isDelayed).
           """,
           advice: "At what log size should the leader stop postponing compaction?")
       }

@@ -61,12 +61,20 @@ struct Leaderships {
         leadership, history, recipients: [3, 4],
         "{S3, S4} was committed 20 heartbeats ago, and `timeoutHeartbeats` is 20")
 
-      // This restarts `removalPatience`, the number of heartbeats that removed servers still receive.
+      // Another removal has a grace period of its own.
       leadership.appendedConfiguration()
-      try expect(
-        leadership, history, recipients: allFollowers,
-        "The leader appended another configuration after `removalPatience` reached zero")
+      let laterLog = Log([[3, 4], [4]].map { Entry(term: 2, .configuration(voters($0))) }, commitIndex: 2)
+      let laterHistory = checkedHistory(old, laterLog)
+      var effects = Effects()
+      leadership.sendHeartbeats(laterHistory, laterLog, into: &effects)
+      try require(
+        leadership.recipients(laterHistory).contains(3), .convention(.changesComplete),
+        """
+        S3 was removed one heartbeat ago, after the grace period of an earlier removal had ended. Expected it among the \
+        recipients, but got \(leadership.recipients(laterHistory)).
+        """)
 
+      leadership = makeLeadership()
       let voterSets: [ServerSet] = [[1, 2, 3, 4], [1, 2, 3], [1, 2]]
       let logWithTwoRemovals = Log(voterSets.map { Entry(term: 2, .configuration(voters($0))) }, commitIndex: 3)
       try expect(

@@ -78,7 +78,7 @@ struct Tenures {
 
   @Test(
     "Commands are postponed during a transfer or if they exceed the limit on uncommitted bytes",
-    .graded("Thesis §3.10, §10.2"))
+    .graded("Thesis §3.10, §10.2"), .ungraded)
   func commands() {
     lab.inspect {
       let entry = Entry(term: 2, .command(command("12345678901234567890")))
@@ -154,7 +154,8 @@ struct Tenures {
       advice: "Check which reasons for refusing a transfer apply in this state, and which one takes precedence.")
   }
 
-  @Test("A change is refused during a transfer or if its learners are invalid", .graded("Thesis §3.10, §4.2.1"))
+  @Test(
+    "A change is refused during a transfer or if its learners are invalid", .graded("Thesis §3.10, §4.2.1"), .ungraded)
   func changes() {
     lab.inspect {
       let cases: [(committed: Index, target: ServerID?, change: MembershipChange, expected: ChangeAnswer.Refusal?)] = [

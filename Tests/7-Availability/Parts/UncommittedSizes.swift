@@ -8,7 +8,7 @@ import Testing
 import Vocabulary
 
 /// Component tests for `UncommittedSize`.
-@Suite("Uncommitted size")
+@Suite("Uncommitted size", .ungraded)
 struct UncommittedSizes {
   /// Checks `size` against the total size of the log's uncommitted entries.
   private func expectSize(_ size: UncommittedSize, _ log: Log, _ context: String) throws {

@@ -51,6 +51,19 @@ struct LeaseParts {
     }
   }
 
+  @Test("No lease starts once a transfer has revoked them", .graded("Thesis §6.4.1"))
+  func noRenewal() {
+    lab.inspect {
+      var lease = LeaderLease(withLeases)
+      var effects = Effects()
+      lease.revoke()
+      lease.begin(with: 10, into: &effects)
+      try require(
+        effects.list.isEmpty, .convention(.lease),
+        "Expected `begin` to start no lease after `revoke()`, but its effects are \(effects.list).")
+    }
+  }
+
   @Test("A leader that is the only voter has a lease until the lease timer expires", .graded("Thesis §6.4.1"))
   func alone() {
     lab.inspect {

@@ -1,3 +1,4 @@
+import Cluster
 import FileDisk
 import Membership
 import Persistence
@@ -15,20 +16,20 @@ struct JournalFormatTests {
 
   /// Starts S3, which is a voter in all configurations of the fixtures.
   private func boot(from files: [String: [UInt8]]) throws(BootFailure) -> (server: Server, effects: [Effect]) {
-    try Server.boot(3, in: Configuration(voters: [1, 2, 3]), settings: Settings(), from: DiskImage(files: files))
+    try Server.boot(3, in: Configuration(voters: [1, 2, 3]), settings: Settings(), upgrading: DiskImage(files: files))
   }
 
   @Test("the example journal from the first release is readable")
   func example() throws {
     let expected = PersistentState(term: 3, vote: 2, entries: [Entry(term: 3, .noop)])
-    #expect(try Recovery(of: JournalFixtures.format1Example).state == expected)
+    #expect(try boot(from: [Journal.file: JournalFixtures.format1Example]).server.persistent == expected)
   }
 
   @Test("a format 2 journal is read without being rewritten")
   func format2() throws {
     let recovery = try Recovery(of: JournalFixtures.format2)
     #expect(recovery.state == JournalFixtures.states(learners: [5]).last)
-    // `repair` lists the writes that would upgrade the file or drop a torn tail.
+    // `repair` lists the writes that would drop a torn tail.
     #expect(recovery.repair.isEmpty)
   }
 
@@ -72,9 +73,8 @@ struct JournalFormatTests {
     for bit in 64..<(8 * JournalFixtures.format1.count) {
       var bytes = JournalFixtures.format1
       bytes[bit / 8] ^= 1 << UInt8(bit % 8)
-      let error = try #require(throws: CorruptJournal.self) { try Recovery(of: bytes) }
-      #expect(error.offset == boundaries.last { $0 <= bit / 8 })
-      #expect(error.description.contains("is damaged"))
+      let error = try #require(throws: BootFailure.self) { try boot(from: [Journal.file: bytes]) }
+      #expect(error.description.contains("is damaged at byte \(boundaries.last { $0 <= bit / 8 } ?? 0):"))
     }
   }
 
@@ -87,8 +87,8 @@ struct JournalFormatTests {
     try disk.perform(try #require(write))
     try disk.perform(.bytes(Array("RaftLab1".utf8), of: Journal.file, at: 0))
 
-    let error = #expect(throws: CorruptJournal.self) { try Recovery(of: disk.files()[Journal.file]) }
-    #expect(error?.offset == 30, "Expected the offset of the second frame.")
+    let error = try #require(throws: BootFailure.self) { try boot(from: disk.files()) }
+    #expect(error.description.contains("is damaged at byte 30:"), "Expected the offset of the second frame.")
   }
 
   @Test("a crash at any point during the upgrade loses no data")
@@ -113,6 +113,16 @@ struct JournalFormatTests {
         try #require(upgraded.state == states.last && upgraded.repair.isEmpty, "after \(effects.prefix(count))")
       }
     }
+  }
+
+  @Test("a host that does not convert a format 1 journal is told to, and the journal is not reported as damaged")
+  func unconverted() throws {
+    let disk = DiskImage(files: [Journal.file: JournalFixtures.format1])
+    let failure = try #require(throws: BootFailure.self) {
+      try Server.boot(3, in: Configuration(voters: [1, 2, 3]), settings: Settings(), from: disk)
+    }
+    #expect(failure.description.contains("uses format 1") && failure.description.contains("upgrading:"))
+    #expect(!failure.description.contains("damaged"))
   }
 
   @Test("a newer format is reported as newer, not as damaged", arguments: 3...9, [0, 40])

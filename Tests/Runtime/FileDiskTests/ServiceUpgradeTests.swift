@@ -1,4 +1,5 @@
 import Availability
+import Cluster
 import KeyValue
 import Persistence
 import Reads
@@ -18,7 +19,7 @@ struct ServiceUpgradeTests {
     init(_ files: [String: [UInt8]], settings: Settings = Settings()) throws {
       disk = MemoryDisk(DiskImage(files: files))
       let effects: [Effect]
-      (server, effects) = try Server.boot(1, in: Configuration(voters: [1]), settings: settings, from: disk.image)
+      (server, effects) = try Server.boot(1, in: Configuration(voters: [1]), settings: settings, upgrading: disk.image)
       try disk.perform(effects)
     }
 
@@ -66,6 +67,12 @@ struct ServiceUpgradeTests {
   func readingServer() throws {
     let host = try Host<Durable<ReadingServer<Store, AvailableServer>>>(files)
     #expect(host.server.server.service.machine["a"] == Array("123".utf8))
+  }
+
+  @Test("a service with the journal inside it is upgraded too")
+  func innerJournal() throws {
+    let host = try Host<ReadingServer<Store, Durable<AvailableServer>>>(files)
+    #expect(host.server.service.machine["a"] == Array("123".utf8))
   }
 
   @Test("a snapshot from another service is rejected")

@@ -1,9 +1,9 @@
 /// Generates a student's file from a solution, by replacing the code between each pair of hole markers with a call to
 /// `hole`.
 package struct Cutter {
-  private let lesson: Int
+  private let lesson: Lesson
 
-  package init(lesson: Int) { self.lesson = lesson }
+  package init(lesson: Lesson) { self.lesson = lesson }
 
   /// An invalid hole marker and its location.
   package struct MarkerDiagnostic: Equatable, Encodable {
@@ -35,7 +35,8 @@ package struct Cutter {
     markedHole.value.map { "return hole(\"\(markedHole.hole)\", \($0))" } ?? "hole(\"\(markedHole.hole)\")"
   }
 
-  /// Checks the syntax of a lesson's hole markers, and that their numbers are unique and consecutive.
+  /// Checks the syntax of a lesson's hole markers, and that their numbers are unique, and consecutive except for
+  /// the retired ones.
   package func diagnostics(in files: [(path: String, text: String)]) -> [MarkerDiagnostic] {
     var diagnostics: [MarkerDiagnostic] = []
     var locations: [Int: MarkerDiagnostic] = [:]
@@ -54,11 +55,14 @@ package struct Cutter {
     _ markedHole: MarkedHole, at location: MarkerDiagnostic, in locations: inout [Int: MarkerDiagnostic]
   ) -> [MarkerDiagnostic] {
     let numbers = markedHole.hole.split(separator: ".").compactMap { Int($0) }
-    guard numbers.count == 2, numbers[0] == lesson, numbers[1] > 0 else {
+    guard numbers.count == 2, numbers[0] == lesson.number, numbers[1] > 0 else {
       return [
         location.withMessage(
-          "hole \(markedHole.hole) is not a valid number in this lesson, whose holes start at \(lesson).1")
+          "hole \(markedHole.hole) is not a valid number in this lesson, whose holes start at \(lesson.number).1")
       ]
+    }
+    if lesson.hasRetired(markedHole.hole) {
+      return [location.withMessage("hole \(markedHole.hole) is retired; hole numbers are never reused")]
     }
     if let first = locations[numbers[1]] {
       return [
@@ -72,8 +76,9 @@ package struct Cutter {
 
   private func gaps(in locations: [Int: MarkerDiagnostic]) -> [MarkerDiagnostic] {
     guard let last = locations.keys.max(), let end = locations[last] else { return [] }
-    return (1...last).filter { locations[$0] == nil }.map {
-      end.withMessage("there is a hole \(lesson).\(last) but no hole \(lesson).\($0); hole numbers must be consecutive")
+    return (1...last).filter { locations[$0] == nil && !lesson.retiredHoles.contains($0) }.map {
+      end.withMessage(
+        "there is a hole \(lesson.number).\(last) but no hole \(lesson.number).\($0); hole numbers must be consecutive")
     }
   }
 }

@@ -10,7 +10,7 @@ package struct LabFiles {
 
   /// The invalid hole markers in the solution.
   package func markerErrors() throws -> [Cutter.MarkerDiagnostic] {
-    Cutter(lesson: lesson.number).diagnostics(in: try checkout.sources(in: lesson.sourceFolder))
+    Cutter(lesson: lesson).diagnostics(in: try checkout.sources(in: lesson.sourceFolder))
   }
 
   /// The student's files with all holes open.

@@ -50,22 +50,55 @@ package struct OpenHole: Equatable {
     return (braces.map { tokens[$0] } + rest.takeEnclosed(by: "{", "}")).map(\.text)
   }
 
-  /// Whether a number such as `1.9` comes before one such as `1.10`.
+  /// Whether a student fills one hole before another: by lesson, and there the leading holes before the others.
   package static func precedes(_ one: String, _ other: String) -> Bool {
-    func numbers(in hole: String) -> [Int] { hole.split(separator: ".").compactMap { Int($0) } }
-    return numbers(in: one).lexicographicallyPrecedes(numbers(in: other))
+    func rank(of hole: String) -> [Int] {
+      let numbers = hole.split(separator: ".").compactMap { Int($0) }
+      let leading = Lesson.all.first { $0.number == numbers.first }?.leadingHoles ?? []
+      return numbers.prefix(1) + [leading.firstIndex { $0 == numbers.last } ?? leading.count] + numbers.suffix(1)
+    }
+    return rank(of: one).lexicographicallyPrecedes(rank(of: other))
+  }
+}
+
+extension Lesson {
+  /// Whether a hole, such as `3.1`, has become given code.
+  package func hasRetired(_ hole: String) -> Bool { retiredHoles.contains { hole == "\(number).\($0)" } }
+
+  /// The hole that a student fills just before the first of this lesson's `open` ones, if there is one.
+  package func hole(before open: [OpenHole]) -> String? {
+    guard let next = open.map(\.number).first(where: { $0.hasPrefix("\(number).") }) else { return nil }
+    let lower = 1..<max(1, Int(next.trimmingPrefix("\(number).")) ?? 1)
+    return (leadingHoles + lower).map { "\(number).\($0)" }
+      .filter { !hasRetired($0) && OpenHole.precedes($0, next) }.max(by: OpenHole.precedes)
   }
 }
 
 extension Checkout {
-  /// The holes of a lesson that are still to be filled, lowest number first.
+  /// The holes of a lesson that are still to be filled, in the order in which a student fills them.
   ///
   /// - Parameter originals: the edited files as they were handed out, by path.
   package func openHoles(of lesson: Lesson, originals: [String: String] = [:]) throws -> [OpenHole] {
     try swiftFiles(in: lesson.labFolder).flatMap {
       let path = "\(lesson.labFolder)/\($0)"
-      return OpenHole.holes(in: try text(of: path), of: path, original: originals[path])
+      let text = try text(of: path)
+      var holes = OpenHole.holes(in: text, of: path, original: originals[path])
+      // A lab that was begun in an earlier version of the course has that version's code around its holes.
+      for starter in holes.contains(where: \.isLeftOver) ? try committedStarters(path, of: lesson) : [] {
+        for (index, hole) in OpenHole.holes(in: text, of: path, original: starter).enumerated()
+        where !hole.isLeftOver && starter.contains("hole(\"\(hole.number)\"") {
+          holes[index] = hole
+        }
+      }
+      return holes
     }.sorted { OpenHole.precedes($0.number, $1.number) }
+  }
+
+  /// A lab file as it was in each commit that changed the lesson's solution or updated a student repository.
+  private func committedStarters(_ path: String, of lesson: Lesson) throws -> [String] {
+    guard let git = Git(of: self) else { return [] }
+    let commits = try git.fields(of: ["log", "-z", "--format=%H", "--", lesson.sourceFolder, HandoutRecord.file])
+    return try (commits ?? []).compactMap { try git.output(of: ["show", "\($0):./\(path)"]) }
   }
 
   /// The total number of holes in a lesson, counted from the rows of its handout's table. Nil if there is no handout.

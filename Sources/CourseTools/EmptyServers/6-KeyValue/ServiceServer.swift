@@ -60,7 +60,7 @@ import Vocabulary
 /// - A leader writes the session limits from its settings into each entry that opens a session. From that entry onward,
 ///   those limits apply to all sessions on all servers.
 ///
-/// You may pass commands to the state machine one at a time or in batches. `upgradeFormat1` is not required.
+/// You may pass commands to the state machine one at a time or in batches.
 public struct ServiceServer<Machine: StateMachine, Server: Reconfigurable>: Service {
   /// The wrapped server.
   public private(set) var server: Server

@@ -39,7 +39,7 @@ struct StepsCommand {
     let sources = Dictionary(uniqueKeysWithValues: try paths.map { ($0, try checkout.text(of: $0)) })
     let holes = sources.values.flatMap { HoleMarkers(in: $0).holes.map(\.hole) }.sorted(by: OpenHole.precedes)
     let handout = try checkout.text(of: lesson.handout)
-    func run(_ scope: BugRunner.TestScope, filling sets: [[String]]) throws -> [[TestResult]] {
+    func run(filling sets: [[String]]) throws -> [[TestResult]] {
       defer { terminal.endProgress() }
       let queue = WorkQueue<[String], [TestResult]>(sets) { filled, _ in
         terminal.progress("\(filled.count) of \(holes.count) holes filled")
@@ -47,7 +47,7 @@ struct StepsCommand {
       return try queue.run(with: runners) { runner, filled in
         runner.compiler.allowsWarnings = true
         let changed = sources.mapValues { Cutter.cut($0, filling: filled) }.filter { $0.value != sources[$0.key] }
-        switch try runner.runTests(changed, on: scope, until: { _ in false }) {
+        switch try runner.runTests(changed, on: .allScripts, until: { _ in false }) {
         case .completed(let results): return results
         case .doesNotCompile(let output):
           throw CommandError.failed(
@@ -55,12 +55,10 @@ struct StepsCommand {
         }
       }
     }
-    let results = try run(.allScripts, filling: (0...holes.count).map { Array(holes.prefix($0)) })
-    let firstRun = try lesson.firstRun.map { firstRun in
-      let trials = try run(.only(firstRun.test), filling: FirstRunCheck.trials(of: lesson.firstRunHoles))
-      return FirstRunCheck(
-        test: firstRun.test, holes: lesson.firstRunHoles, holeCount: holes.count,
-        passes: trials.map { $0.first { $0.test == firstRun.test }?.passed == true })
+    let results = try run(filling: (0...holes.count).map { Array(holes.prefix($0)) })
+    let firstRun = lesson.firstRun.map { firstRun in
+      let passes = results.map { $0.contains { $0.test == firstRun.test && $0.passed } }
+      return FirstRunCheck(test: firstRun.test, holes: lesson.firstRunHoles, passes: passes)
     }
     let steps = holes.enumerated().map { index, hole in
       LabStep(filling: hole, from: results[index], to: results[index + 1], in: handout)

@@ -31,8 +31,6 @@ struct BugRunner: Sendable {
     case allScripts
     /// Run all randomized tests, and no others.
     case allRandom
-    /// Run one test.
-    case only(String)
   }
 
   /// Runs the tests with some of the package's files replaced.
@@ -52,7 +50,6 @@ struct BugRunner: Sendable {
       return .doesNotCompile(errors: errors)
     }
     let runner = try suiteRunner()
-    if case .only(let test) = scope { return .completed(try runner.run(SuiteRunner.RunRequest(only: test)).results) }
     var results: [TestResult] = []
     // Starting a process is cheap, so run the slow tests only if the fast ones miss the edit.
     let deterministic = tests.keys.filter { tests[$0] != .random }

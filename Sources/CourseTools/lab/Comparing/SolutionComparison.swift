@@ -1,8 +1,8 @@
 import Console
 import Course
 
-/// The differences between the student's files for a lesson and the reference solution. Holes come first, in numerical
-/// order, followed by changes outside the holes.
+/// The differences between the student's files for a lesson and the reference solution. Holes come first, in the
+/// order in which they are filled, followed by changes outside the holes.
 struct SolutionComparison: Encodable {
   let lesson: Int
   let passages: [DiffHunk]
@@ -19,8 +19,8 @@ struct SolutionComparison: Encodable {
     let holes = solutions.flatMap { HoleMarkers(in: $0.text).holes.map(\.hole) }.sorted(by: OpenHole.precedes)
     if let selector, !names.contains(selector), !holes.contains(selector) {
       throw CommandError.usage(
-        "lesson \(lesson.number) has no hole or file \"\(selector)\"; its holes are \(holes.first ?? "none") to"
-          + " \(holes.last ?? "none"), and its files are \(listed(names))")
+        "lesson \(lesson.number) has no hole or file \"\(selector)\"; `swift run lab hint \(lesson.number)` lists its"
+          + " holes, and its files are \(listed(names))")
     }
     let hunks = try solutions.flatMap { name, solution in
       DiffHunk.hunks(

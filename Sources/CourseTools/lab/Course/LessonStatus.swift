@@ -44,7 +44,7 @@ struct LessonStatus {
       return "\(file) is missing; restore the original with `swift run lab start \(lesson.number)`"
     }
     if isBroken { return "run \(command) to see the compile errors" }
-    if let hole = open.first(where: \.isLeftOver) ?? open.next(in: lesson) {
+    if let hole = open.first(where: \.isLeftOver) ?? open.first {
       let first = tests.isEmpty && filled == 0 ? "read \(lesson.handout), then " : ""
       return "\(first)\(hole.task) and run \(command)"
     }

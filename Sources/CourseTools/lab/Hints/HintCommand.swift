@@ -61,7 +61,7 @@ struct HintCommand: Command {
           + " The hints for the guided form explain the same rules; list them with"
           + " `swift run lab hint \(status.lesson.number)`")
     }
-    guard let hole = status.open.next(in: status.lesson) else {
+    guard let hole = status.open.first else {
       throw CommandError.failed(
         "you have filled every hole in lesson \(status.lesson.number); to choose a hole anyway, list them with"
           + " `swift run lab hint \(status.lesson.number)`")
@@ -75,9 +75,12 @@ struct HintCommand: Command {
     let checkout = context.checkout
     let file = try checkout.hints(of: lesson)
     guard let hints = file.hints(for: hole) else {
-      let last = file.holes.last?.hole ?? ""
-      throw CommandError.usage(
-        "there is no hole \(hole); lesson \(lesson.number) has holes \(lesson.number).1 to \(last)")
+      guard lesson.hasRetired(hole) else {
+        throw CommandError.usage("there is no hole \(hole); `swift run lab hint \(lesson.number)` lists the holes")
+      }
+      throw CommandError.failed(
+        "this version of the course gives you the code for hole \(hole), so it has no hints. If your files still have"
+          + " the hole, fill it as its doc comment says, or read its hints in the Git history of \(lesson.hints)")
     }
     let shown = mode.shown(after: try checkout.progress.hintsShown(for: hole))
     guard shown > 0 else {
@@ -114,7 +117,7 @@ struct HintCommand: Command {
     let progress = try context.checkout.progress
     let list = HintList(
       lesson: lesson,
-      rows: try context.checkout.hints(of: lesson).holes.map {
+      rows: try context.checkout.hints(of: lesson).holes.sorted { OpenHole.precedes($0.hole, $1.hole) }.map {
         HintList.Row(
           hole: $0.hole, about: $0.topic, isOpen: isGuided ? open.contains($0.hole) : nil,
           shown: min(progress.hintsShown(for: $0.hole), Hints.count))
@@ -149,7 +152,8 @@ extension HintCommand {
     question, a pointer to the paper, and an outline of the answer. Each invocation reveals one more, and .progress.json
     records how many you have seen.
 
-    Without an argument, shows a hint for the next hole to fill. With only a lesson number, lists that lesson's holes.
+    Without an argument, shows a hint for the next hole to fill. With only a lesson number, lists that lesson's
+    holes in the order in which to fill them.
 
       --again          repeat the hints that you have seen, without revealing another
       --all            show all three hints

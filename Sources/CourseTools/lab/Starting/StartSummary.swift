@@ -97,12 +97,11 @@ struct StartSummary {
 
   /// The number of open holes in each file.
   private var holeSummary: String {
-    guard let first = open.next(in: lesson) else { return "All holes are filled." }
+    guard let first = open.first else { return "All holes are filled." }
     let verb = open.count == 1 ? "is" : "are"
     let counts = holesByFile.map { "\($0.count) in \($0.file)" }.joined(separator: ", ")
     let help = hasHints ? "For a hint, run `swift run lab hint \(first.number)`." : ""
     return "\(counted(open.count, "hole")) \(verb) open: \(counts). \(help)".wrapped()
-      + (HoleOrder(of: lesson, open: open).suggestion.map { "\n\n" + $0.wrapped() } ?? "")
   }
 
   /// The files with holes, in the order of the holes.

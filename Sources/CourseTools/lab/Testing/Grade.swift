@@ -32,8 +32,6 @@ struct Grade {
   var failing: [TestResult] { results.filter { !$0.passed } }
   var allResults: [TestResult] { results + ownResults }
 
-  var holeOrder: HoleOrder { HoleOrder(of: lesson, open: openHoles) }
-
   /// The hole to fill next: the first open hole in an earlier lesson, or else one that a failing run reached.
   var nextHole: String? {
     guard let reached = nextHole(reachedBy: allResults) else { return nil }
@@ -43,9 +41,7 @@ struct Grade {
   private var earlierHole: OpenHole? { openHoles.first { !$0.number.hasPrefix("\(lesson.number).") } }
 
   private func nextHole(reachedBy results: [TestResult]) -> String? {
-    let reached = results.flatMap(\.holes)
-    let preferred = holeOrder.nextForFirstRun
-    return reached.first { $0 == preferred } ?? reached.min(by: OpenHole.precedes)
+    results.flatMap(\.holes).min(by: OpenHole.precedes)
   }
 
   /// The hole that the student has just filled, provided that the tests have found nothing wrong.
@@ -53,7 +49,7 @@ struct Grade {
     guard passed > 0, allResults.reportedFailure == nil, mark?.cappingTests.isEmpty != false, earlierHole == nil,
       !openHoles.contains(where: \.isLeftOver)
     else { return nil }
-    return holeOrder.lastFilled
+    return lesson.hole(before: openHoles)
   }
 
   /// The test to report. The course's tests come before the student's own, because they are known to be right.

@@ -5,7 +5,7 @@ import Course
 extension Report {
   /// Repeats the lesson's first run with a trace and writes its page, if the student has just made it pass.
   mutating func addFirstRun(with runner: SuiteRunner, in checkout: Checkout) throws {
-    guard grade.finishedHole != nil, grade.holeOrder.hasReachedFirstRun,
+    guard let hole = grade.finishedHole, hole == grade.lesson.firstRunHoles.last,
       let passed = grade.results.first(where: { $0.test == grade.lesson.firstRun?.test && $0.passed })
     else { return }
     defer { terminal.endProgress() }

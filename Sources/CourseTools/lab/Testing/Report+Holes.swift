@@ -11,9 +11,6 @@ extension Report {
     return terminal.styled("Hole \(number) is \(state).", .green)
   }
 
-  /// Recommends the holes that lead to a working cluster; empty if it is too late for that.
-  var suggestion: String { grade.holeOrder.suggestion?.wrapped(to: terminal.reportColumns) ?? "" }
-
   /// Names the call to delete or the hole to fill next, with its location; empty if there is none.
   var nextHole: String {
     if let hole = grade.openHoles.first(where: \.isLeftOver) {

@@ -64,7 +64,7 @@ extension Report {
     let steps =
       hasFailed
       ? failure + [.blank, .text(nextHole)]
-      : [.text(finishedHole), .text(nextHole), .text(suggestion, .advice), .blank] + failure
+      : [.text(finishedHole), .text(nextHole), .blank] + failure
     // A component test sets up its own state, whereas an event may only reveal what earlier ones did.
     let component = otherTest.flatMap { $0.kind == .direct ? functions[$0.test]?.holes : nil } ?? []
     let ran = component.isEmpty ? functions[mainTest.test]?.holes ?? [] : component

@@ -154,7 +154,7 @@ struct Report {
     let shown = [mainTest, otherTest].compactMap(\.self)
     let failures = shown.map(details) + [browserHint ?? "", warningList(limit: .max)]
     return [others(than: shown)]
-      + (mainTest.verdict == .failed ? failures + [nextHole] : [finishedHole, nextHole, suggestion] + failures)
+      + (mainTest.verdict == .failed ? failures + [nextHole] : [finishedHole, nextHole] + failures)
   }
 
   private func details(of result: TestResult) -> String {

@@ -98,8 +98,8 @@ struct LabBuild {
     for (lesson, var module) in modules.submitted {
       let lab = folder.subfolder(lesson.labFolder)
       module.sources = lab.swiftFiles(in: "").map { lab.url($0).path }
-      // Package.swift gives a student's code none of the reference solution's settings.
-      module.settings = []
+      // Package.swift gives a student's code none of the reference solution's settings, and one implicit import.
+      module.settings = lesson.name == "Reads" ? ["-Xfrontend", "-import-module", "-Xfrontend", "Format1"] : []
       try? FileManager.default.removeItem(at: interface(of: module))
       let evolution = [
         "-enable-library-evolution", "-no-verify-emitted-module-interface", "-emit-module-interface-path",

@@ -26,7 +26,11 @@ struct CourseJournal {
 
     /// Recovers the state in a journal file.
     static func state(in bytes: [UInt8]) throws(DiskFailure) -> PersistentState {
-      do throws(CorruptJournal) { return try Recovery(of: bytes).state } catch { throw DiskFailure(error.description) }
+      do {
+        return try Format1Journal(bytes)?.state() ?? Recovery(of: bytes).state
+      } catch {
+        throw DiskFailure("\(error)")
+      }
     }
 
     /// Returns the write that creates a journal with this state.

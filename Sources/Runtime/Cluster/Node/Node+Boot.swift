@@ -13,7 +13,8 @@ extension Node {
       do throws(BootFailure) {
         let image = folder.image(of: group)
         let (server, effects) = try Server.boot(
-          configuration.id, in: folder.record.initialConfiguration, settings: configuration.groupSettings, from: image)
+          configuration.id, in: folder.record.initialConfiguration, settings: configuration.groupSettings,
+          upgrading: image)
         folder.releaseJournal(of: group)
         let committed = folder.record.watermarks[configuration.id]?[group]?.index ?? .zero
         servers.append(

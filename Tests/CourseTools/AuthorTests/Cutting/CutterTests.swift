@@ -8,7 +8,7 @@ import Testing
 /// `Cutter` turns a solution into a starter, by replacing the code between hole markers with a call to `hole`.
 @Suite("Generating labs from solutions", .deadline)
 struct CutterTests {
-  private let cutter = Cutter(lesson: 1)
+  private let cutter = Cutter(lesson: Lesson.all[0])
 
   @Test("a solution becomes a call to hole, with its placeholder value and indentation")
   func cutsValue() {
@@ -80,6 +80,17 @@ struct CutterTests {
     let diagnostics = cutter.diagnostics(in: [("A.swift", text), ("B.swift", text)])
     #expect(diagnostics.map(\.file) == ["B.swift"])
     #expect(diagnostics.first?.message == "hole 1.1 is already at A.swift:1; hole numbers must be unique")
+  }
+
+  @Test("a retired number leaves a gap, and cannot be used again")
+  func retiredNumbers() {
+    func messages(forHoles numbers: [Int]) -> [String] {
+      let text = numbers.map { "// hole 3.\($0)\nx\n// end of hole 3.\($0)\n" }.joined()
+      return Cutter(lesson: Lesson.all[2]).diagnostics(in: [("A.swift", text)]).map(\.message)
+    }
+    #expect(messages(forHoles: [2, 3]) == [])
+    #expect(messages(forHoles: [1, 2]) == ["hole 3.1 is retired; hole numbers are never reused"])
+    #expect(messages(forHoles: [3]) == ["there is a hole 3.3 but no hole 3.2; hole numbers must be consecutive"])
   }
 
   @Test("comments that mention holes are not markers")

@@ -263,7 +263,7 @@ struct HandoutTests {
 private func withCourse(_ body: (Checkout) throws -> Void) throws {
   try withCheckout(of: ["Package.swift", ".swift-format"]) { course in
     for lesson in Lesson.all {
-      let hole = "\(lesson.number).1"
+      let hole = "\(lesson.number).\(lesson.hasRetired("\(lesson.number).1") ? 2 : 1)"
       let solution = "let solution = \(lesson.number) + \"a student that reads this does not learn it any more\".count"
       let code = "func f() {\n  // hole \(hole)\n  \(solution)\n  // end of hole \(hole)\n}\n"
       try course.write(code, to: "\(lesson.sourceFolder)/Code.swift")

@@ -30,9 +30,10 @@ struct UpdateTests {
       let course = Checkout(root: scratch.url("course"))
       let studentRepo = Checkout(root: scratch.url("handout"))
       for lesson in Lesson.all {
-        try course.write(Self.code("\(lesson.number).1"), to: "\(lesson.sourceFolder)/A.swift")
-        try course.write(Self.code("\(lesson.number).2"), to: "\(lesson.sourceFolder)/Server.swift")
-        try course.write("| \(lesson.number).1 | |\n| \(lesson.number).2 | |\n", to: lesson.handout)
+        let holes = (1...3).map { "\(lesson.number).\($0)" }.filter { !lesson.hasRetired($0) }
+        try course.write(Self.code(holes[0]), to: "\(lesson.sourceFolder)/A.swift")
+        try course.write(Self.code(holes[1]), to: "\(lesson.sourceFolder)/Server.swift")
+        try course.write("| \(holes[0]) | |\n| \(holes[1]) | |\n", to: lesson.handout)
         try course.write("// empty\n", to: "\(lesson.emptyServerFolder)/Server.swift")
         try course.write("// tests\n", to: "\(lesson.testFolder)/Tests.swift")
         try course.write("hints\n", to: lesson.hints)

@@ -119,7 +119,8 @@ struct DiffTests {
       #expect(try count("A.swift") == 2)
       let error = try #require(throws: CommandError.self) { try count("1.3") }
       #expect(
-        error.message == "lesson 1 has no hole or file \"1.3\"; its holes are 1.1 to 1.2, and its files are A.swift")
+        error.message
+          == "lesson 1 has no hole or file \"1.3\"; `swift run lab hint 1` lists its holes, and its files are A.swift")
       #expect(error.kind == .usage)
     }
   }

@@ -96,6 +96,14 @@ struct HintTests {
     #expect(text(shown: 1, hasSolution: true, openHole: nil, hasMissingFiles: true).contains("`swift run lab start 1`"))
   }
 
+  @Test("a student whose files still have a retired hole is told where its hints are")
+  func retiredHole() throws {
+    let context = Context(checkout: .repository, terminal: Terminal())
+    let command = HintCommand(target: try HintCommand.HintTarget(naming: "7.11"))
+    let error = try #require(throws: CommandError.self) { try command.run(in: context) }
+    #expect(error.message.contains("doc comment") && error.message.contains("Notes/Hints/7-availability.md"))
+  }
+
   @Test("a missing hint file is reported by name")
   func reportsMissingFile() throws {
     try withCheckout(of: []) { checkout in
@@ -105,7 +113,7 @@ struct HintTests {
     }
   }
 
-  @Test("every hole has hints, in hole order", arguments: Lesson.all)
+  @Test("every hole has hints", arguments: Lesson.all)
   func coversHoles(lesson: Lesson) throws {
     let checkout = Checkout.repository
     let holes = try checkout.swiftFiles(in: lesson.sourceFolder).flatMap {
@@ -113,7 +121,7 @@ struct HintTests {
     }
     let hintFile = HintFile(try checkout.text(of: lesson.hints))
     #expect(hintFile.errors == [])
-    #expect(hintFile.holes.map(\.hole) == holes.sorted(by: OpenHole.precedes))
+    #expect(hintFile.holes.map(\.hole).sorted() == holes.sorted())
     #expect(try checkout.text(of: lesson.hints).lines.allSatisfy { $0.count <= 120 })
   }
 }

@@ -43,6 +43,24 @@ struct StartTests {
     }
   }
 
+  @Test("an untouched hole from an earlier version is not mistaken for a leftover call", .requires("git"))
+  func earlierStarter() throws {
+    try withCheckout(of: []) { checkout in
+      let path = "Labs/1-LeaderElection/A.swift"
+      try git("init", "-q", in: checkout)
+      try checkout.write(starterCode, to: path)
+      try checkout.write("{}", to: HandoutRecord.file)
+      try git("add", ".", in: checkout)
+      try git("commit", "-qm", "handed out", in: checkout)
+      let current = [path: "func a() {\n  given()\n  hole(\"1.1\")\n}\n"]
+      #expect(try checkout.openHoles(of: lesson, originals: current).map(\.isLeftOver) == [false])
+
+      try checkout.write("func a() {\n  mine()\n  hole(\"1.1\")\n}\n", to: path)
+      try git("commit", "-qam", "began the hole", in: checkout)
+      #expect(try checkout.openHoles(of: lesson, originals: current).map(\.isLeftOver) == [true])
+    }
+  }
+
   @Test("a placeholder does not count as the student's work")
   func placeholderIsNotWork() throws {
     try withCheckout(of: []) { checkout in
