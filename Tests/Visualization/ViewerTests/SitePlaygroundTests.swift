@@ -94,4 +94,26 @@ struct SitePlaygroundTests {
       """
     try GeneratedSite.run(steps, link: "#lesson=5")
   }
+
+  @Test("the search answers a learner's questions in its first result")
+  func search() throws {
+    try GeneratedSite.run(
+      """
+      const folder = document.querySelector("script[src$='viewer.js']").src;
+      const pages = new Promise(done => addEventListener("search-index", event => done(event.detail)));
+      for (const name of ["search-word.js", "site-search.js", "search-index.js"]) {
+        const script = Object.assign(document.createElement("script"), { src: new URL(name, folder) });
+        await new Promise(done => document.head.appendChild(script).onload = done);
+      }
+      const search = new SiteSearch(await pages);
+      for (const [question, answer] of Object.entries({
+        "client writes to a follower": "redirects the client",
+        "what happens when the leader dies": "starts an election",
+        "how does a follower catch up after being offline": "until the logs match",
+        "when is it safe to tell the client ok": "once it has applied",
+        "how many machines can fail": "leaves a majority",
+        "what if the log gets too big": "snapshot",
+      })) expect(search.find(`${question} `).entries[0].text.includes(answer), true, question);
+      """)
+  }
 }

@@ -11,10 +11,11 @@ class SearchWord {
 
   /** Words that stand for each other, and irregular forms. */
   static #equivalents = [
-    ["server", "node", "peer", "member"], ["majority", "quorum"], ["crash", "die", "fail"], ["reply", "response"],
-    ["previous", "earlier", "older"], ["delay", "late"], ["lose", "lost", "loss"], ["write", "wrote", "written"],
-    ["send", "sent"], ["choose", "chosen"], ["index", "indices"], ["message", "rpc", "request"], ["read", "query"],
-    ["persist", "save", "durable"], ["reorder", "outoforder"],
+    ["server", "node", "peer", "member"], ["majority", "quorum"], ["crash", "die", "fail"],
+    ["reply", "response"], ["previous", "earlier", "older"], ["delay", "late"], ["lose", "lost", "loss"],
+    ["write", "wrote", "written"], ["send", "sent"], ["choose", "chosen"], ["index", "indices"],
+    ["message", "rpc", "request"], ["read", "query"], ["persist", "save", "durable"], ["reorder", "outoforder"],
+    ["down", "offline", "dead"], ["large", "big", "huge"],
   ];
 
   /** The endings of a word's forms. A word can have several derivations, and then one inflection. */
@@ -43,7 +44,9 @@ class SearchWord {
    * @param {string} query
    */
   static split(query) {
-    return query.replace(/(?:n['’]t|['’][a-z]{1,2})\b/gi, "").match(/[\p{L}\d]+(?:[-_.][\p{L}\d]+)*/gu) ?? [];
+    // In the text, a machine is always a state machine. A learner means a server.
+    const text = query.replace(/(?<!state[ -])\bmachine/gi, "server");
+    return text.replace(/(?:n['’]t|['’][a-z]{1,2})\b/gi, "").match(/[\p{L}\d]+(?:[-_.][\p{L}\d]+)*/gu) ?? [];
   }
 
   /** @param {string} word */
