@@ -48,7 +48,7 @@ let toolTests = ["CourseTestSupport", "TestTraits", "Course", "Console"]
   [
     "Sources": [
       library("Vocabulary", [], path: "0-Vocabulary", settings: Build.optimized),
-      library("Classroom", ["Vocabulary"]),
+      library("Classroom", ["Vocabulary"], settings: Build.standard + Build.scenarioCoverage),
     ],
     "Sources/Support": [
       library("Bytes", [], settings: Build.optimized),
@@ -77,7 +77,7 @@ let toolTests = ["CourseTestSupport", "TestTraits", "Course", "Console"]
         exclude: ["WebAssembly"] + files("Lesson", of: course, except: playgrounds), settings: Build.withPlaygrounds),
       library(
         "Challenges", raftLessons + simulation + ["Playground", "StoreHistory"],
-        settings: Build.withPlaygrounds + (environment.isScenarioCode ? [Build.coverage] : [])),
+        settings: Build.withPlaygrounds + Build.scenarioCoverage),
     ],
     "Sources/Runtime": [
       library("FileDisk", ["Vocabulary"]),
@@ -195,7 +195,8 @@ let toolTests = ["CourseTestSupport", "TestTraits", "Course", "Console"]
           "demo", "LabSuite", "SuiteProtocol", "TerminalPlayer", "KeyValue", "StoreHistory", "Linearizability",
         ]),
       tests(
-        "ScenarioTests", simulation + toolTests + ["LessonPlaygrounds", "Playground", "Challenges", "LabSuite"],
+        "ScenarioTests",
+        simulation + toolTests + ["LessonPlaygrounds", "Playground", "Challenges", "Classroom", "LabSuite"],
         exclude: ["Fixtures"]),
       tests("QuizTests", toolTests + ["quiz"]),
       tests(
@@ -223,8 +224,7 @@ let toolTests = ["CourseTestSupport", "TestTraits", "Course", "Console"]
   let folder = "\(number)-\(name)"
   let isMine = environment.ownLessons?.contains(number) ?? (mine.contains(number) || edited?.lesson == number)
   let isOpen = environment.variant.contains("open-\(number)") || edited?.lesson == number && edited?.isOpen == true
-  let coverage =
-    environment.variant.contains("coverage-\(number)") || environment.isScenarioCode ? [Build.coverage] : []
+  let coverage = environment.variant.contains("coverage-\(number)") ? [Build.coverage] : Build.scenarioCoverage
   let imports = lesson.dependencies + ["Vocabulary", "Holes"]
   let harness = ["LabSuite", "Schedules"] + (raftLessons.dropFirst().contains(name) ? ["SafetyScenarios"] : [])
   // Version 6's lab 8 calls a method that is now declared in `Format1`, without importing that module.
@@ -360,6 +360,9 @@ let searches = (suites ?? lessons).filter(\.hasSearch)
 
   /// Counts how often each branch runs. `lab test` uses the counts to locate a bug.
   static var coverage: SwiftSetting { .unsafeFlags(["-profile-generate", "-profile-coverage-mapping"]) }
+
+  /// The settings of a module whose code the website shows beside the scenarios.
+  static var scenarioCoverage: [SwiftSetting] { environment.isScenarioCode ? [coverage] : [] }
 
   /// Tells the cluster which lessons are omitted, and which are in open form.
   static var cluster: [SwiftSetting] {

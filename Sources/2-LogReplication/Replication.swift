@@ -47,15 +47,17 @@ public struct Replication: Hashable, Sendable {
       guard log.term(at: index) == term else { return false }
       // The leader always has the entry in its own log.
       var replicas = ServerSet([leader])
-      for progress in followers where progress.matchIndex >= index { replicas.insert(progress.follower) }
+      for progress in followers {
+        if progress.matchIndex >= index { replicas.insert(progress.follower) }
+      }
       return configuration.hasQuorum(replicas)
     }
     // The set of replicas changes only at the end of the leader's log and at each follower's `matchIndex`, so no other
     // index needs to be checked.
     var highest = log.commitIndex
     if isCommitted(log.last.index) { highest = log.last.index }
-    for progress in followers where progress.matchIndex > highest {
-      if isCommitted(progress.matchIndex) { highest = progress.matchIndex }
+    for progress in followers {
+      if progress.matchIndex > highest && isCommitted(progress.matchIndex) { highest = progress.matchIndex }
     }
     return highest
     // end of hole 2.11

@@ -233,13 +233,16 @@ public struct ClassroomServer: ReplicatedLog {
   }
 
   /// Commits the last entry of the current term that a majority stores, and with it all earlier entries.
-  ///
-  /// Counting the replicas of an entry from an earlier term is not enough. A server without that entry could still be
-  /// elected and overwrite it (§5.4.2, Figure 8).
   private mutating func advanceCommitIndex() {
-    for index in Array(matchIndex.values) + [log.count] where index > commitIndex {
+    for index in stride(from: log.count, to: commitIndex, by: -1) {
+      // Counting the replicas of an entry from an earlier term is not enough. A server without that entry could still
+      // be elected and overwrite it (§5.4.2, Figure 8).
+      guard log[index - 1].term == currentTerm else { return }
       let replicas = 1 + matchIndex.values.count { $0 >= index }
-      if isMajority(replicas), log[index - 1].term == currentTerm { commitIndex = index }
+      if isMajority(replicas) {
+        commitIndex = index
+        return
+      }
     }
   }
 

@@ -9,6 +9,8 @@ package struct ScenarioFile: Encodable {
   package static let folder = "Notes/stories"
   /// The stories of the website's front page and tour.
   package static let tourFolder = "\(folder)/tour"
+  /// The stories that run on `ClassroomServer`.
+  package static let classroomFolder = "\(folder)/classroom-server"
   package static let recordingFolder = "\(folder)/recordings"
   package static let codeFolder = "\(folder)/code"
   /// The command that regenerates the files in `codeFolder`, together with the recordings.
@@ -45,13 +47,13 @@ package struct ScenarioFile: Encodable {
     recording = isCurrent ? recorded : nil
   }
 
-  /// Reads the course's stories or the tour's, in teaching order. Those that their lesson does not list follow its
-  /// others, by name. `skip` receives a message about any other Markdown file.
+  /// Reads the lessons' stories, the tour's or the classroom server's, in teaching order. Those that their lesson does
+  /// not list follow its others, by name. `skip` receives a message about any other Markdown file.
   package static func all(
     in folder: String = folder, of checkout: Checkout, skip: (String) -> Void = { _ in }
   ) throws -> [ScenarioFile] {
     try checkout.files(in: folder, endingIn: ".md").map { "\(folder)/\($0)" }
-      .filter { folder == tourFolder || !$0.hasPrefix(tourFolder + "/") }
+      .filter { path in [tourFolder, classroomFolder].allSatisfy { $0 == folder || !path.hasPrefix($0 + "/") } }
       .compactMap { path in
         if let story = try ScenarioFile(at: path, in: checkout) { return story }
         skip("Skipping \(path): a scenario needs a \"# \" title and a line such as \"Lesson 1, 3 servers, seed 1.\"")
@@ -59,6 +61,14 @@ package struct ScenarioFile: Encodable {
       }
       .sorted { $0.sortKey < $1.sortKey }
   }
+
+  /// Reads the stories that can be shown with their code: the classroom server's and the lessons'.
+  package static func allWithCode(of checkout: Checkout) throws -> [ScenarioFile] {
+    try all(in: classroomFolder, of: checkout) + all(of: checkout)
+  }
+
+  /// Whether the story at a path runs on `ClassroomServer`.
+  package static func isClassroom(_ path: String) -> Bool { path.hasPrefix(classroomFolder + "/") }
 
   private var sortKey: (topic: Int, position: Int, name: Substring) {
     let name = path.dropFirst(Self.folder.count + 1).dropLast(".md".count)

@@ -20,6 +20,7 @@
  * @property {number} [index]
  * @property {number} [term]
  * @property {string} [to]
+ * @property {string} [from] The sender of a message that a test injected.
  * @property {Message} [message] The message that arrives.
  * @property {[name: string, term: number]} [clientRole]
  * @property {[text: string, version: number]} [clientState]
@@ -71,8 +72,8 @@
  */
 
 /**
- * An execution path through a function, and the number of events that took it.
- * @typedef {{ function: number, skipped: TextRange[], count: number }} CodePath
+ * An execution path through a function. The code outside both lists of ranges ran.
+ * @typedef {{ function: number, skipped: TextRange[], unknown: TextRange[] }} CodePath
  */
 
 /** @typedef {{ functions: SourceFunction[], paths: CodePath[], warning?: string }} Source */
@@ -145,6 +146,7 @@
  * @property {string} role "follower", "candidate", "leader" or "down".
  * @property {number} term
  * @property {string | null} vote
+ * @property {string | null} leader
  * @property {string[]} votes
  * @property {number} commit
  * @property {number} commitAtCrash

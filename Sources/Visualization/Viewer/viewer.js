@@ -54,7 +54,7 @@ class Viewer {
   }
 
   select(number) {
-    if (this.code) this.code.mainEvent = undefined;
+    if (this.code) this.code.focus = undefined;
     this.stage.select(Math.max(0, Math.min(number, this.run.events.length - 1)));
   }
 

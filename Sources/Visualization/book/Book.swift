@@ -25,7 +25,7 @@ struct Book {
 
   /// The modules other than the lessons that get a page, with the pages' titles.
   private static let supportingModules: [(module: String, title: String)] = [
-    ("Classroom", "Figure 2 in one file"),
+    ("Classroom", SiteBar.classroom.title),
     ("Vocabulary", "Core types"), ("Simulator", "The simulator"), ("Checkers", "The rule checkers"),
     ("Linearizability", "The linearizability checker"), ("FileDisk", "File storage"), ("Wire", "The wire format"),
     ("Cluster", "The networked server"),
@@ -33,7 +33,7 @@ struct Book {
 
   /// The note that lists the rules. `RulePage` has the same content, so links to the note lead there.
   private static let rulesNote = "Notes/reference/rules.md"
-  /// The documentation's index. The front page replaces it.
+  /// The documentation's index. `FrontPage.contents` replaces it.
   private static let index = "Notes/README.md"
 
   init(of checkout: Checkout, repository: Repository? = nil) throws {
@@ -72,7 +72,7 @@ struct Book {
       documents[handout.path] = References.Document(page: lesson.handoutPage, anchors: handout.anchors(files: []))
     }
     let scenarios = try RunPages.readScenarios(in: checkout).map(\.note)
-    for note in scenarios {
+    for note in try scenarios + RunPages.readScenarios(in: checkout, below: ScenarioFile.classroomFolder).map(\.note) {
       documents[note.path] = References.Document(page: note.runPage, anchors: note.stepAnchors)
     }
     figures = try checkout.files(in: Lesson.figureFolder, endingIn: ".svg").map { name in
@@ -97,7 +97,7 @@ struct Book {
   private static func substitutes(showing sources: [SourcePage], in checkout: Checkout) -> [String: References.Document]
   {
     var pages = [
-      rulesNote: Rule.page, index: SiteBar.home.address, ScenarioFile.folder: SiteBar.playground.address,
+      rulesNote: Rule.page, index: FrontPage.contentsLink.address, ScenarioFile.folder: SiteBar.playground.address,
       Lesson.challengeFolder: ChallengesPage.name,
     ]
     for source in sources { pages[source.folder] = source.name }
@@ -128,20 +128,20 @@ struct Book {
     let rules = RulePage(rules: Rule.all, markdown: markdown, lessons: Array(zip(solutions, bugIndexes))).article
     let groups = guides(including: rules)
     let front = FrontPage(
-      lessons: lessons, groups: groups, sources: supportingPages, checkout: checkout, repository: repository
-    )
-    .article
+      lessons: lessons, groups: groups, sources: supportingPages, checkout: checkout, repository: repository)
     var guides = groups.flatMap(\.articles)
     let opening = guides.firstIndex { $0.name == FrontPage.foundations }.map { [guides.remove(at: $0)] } ?? []
-    let rest = opening + chapters + [challenges.article] + guides + supportingPages.map(article)
+    let sources = supportingPages.map { article(of: $0, runs: runs) }
+    let rest = opening + chapters + [challenges.article] + guides + sources
     let order = [SiteBar.home, SiteBar.tour] + rest.map { SiteLink(address: $0.name, title: $0.title) }
-    let layout = ArticleLayout(bar: SiteBar(lessons: lessons), readingOrder: order)
+    let layout = ArticleLayout(bar: SiteBar(lessons: lessons, in: checkout), readingOrder: order)
     let narration = runs.tour.map { markdown.markup(of: $0.text) }
     let tour = Article(name: SiteBar.tour.address, title: SiteBar.tour.title, content: "\(narration)")
     let index = SearchIndex(
       pages: order + [SiteBar.playground], glossary: notes.first { $0.page == SiteBar.glossary.address },
       articles: rest + [tour], sources: solutions + supportingPages + tests)
-    return try ([front] + rest).map(layout.page) + runs.pages + figures + SitePage.assets(in: checkout)
+    return try ([front.article, front.contents] + rest).map(layout.page) + runs.pages + figures
+      + SitePage.assets(in: checkout)
       + [index.script()]
   }
 
@@ -157,7 +157,7 @@ struct Book {
       lesson: lesson, lessons: lessons, note: notes.first { $0.path == lesson.note }, handout: handout, code: code,
       scenarios: runs.scenarios(of: lesson), isLive: challenges.liveLessons.contains(lesson.number),
       challenges: challenges.invitation(for: lesson), checkout: checkout, repository: repository)
-    return [page.article, article(of: handout, named: lesson.handoutPage), article(of: tests[index])]
+    return [page.article, article(of: handout, named: lesson.handoutPage), article(of: tests[index], runs: runs)]
   }
 
   /// The notes that belong to no lesson, grouped and ordered as in the documentation's index. Unlisted notes come last,
@@ -177,7 +177,15 @@ struct Book {
     Article(name: name, title: note.title, content: markdown.at(note.path).markup(of: note.text))
   }
 
-  private func article(of source: SourcePage) -> Article {
-    SourcePageMarkup(source: source, markdown: markdown, level: 2).article
+  private func article(of source: SourcePage, runs: RunPages) -> Article {
+    var markup = SourcePageMarkup(source: source, markdown: markdown, level: 2)
+    guard source.name == SiteBar.classroom.address else { return markup.article() }
+    markup.scenarioCode = scenarioCode
+    let scenarios: Markup = """
+      <h2 id="watch">Watch it run</h2>
+      <p>Each step shows the code that ran, and the values that it saw. This code gives away much of labs 1 and 2.</p>
+      \(runs.classroom.enumerated().map { $1.markup(isOpen: $0 == 0, markdown: markdown) })
+      """
+    return markup.article(introducedBy: scenarios)
   }
 }

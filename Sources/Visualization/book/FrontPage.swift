@@ -1,7 +1,7 @@
 import Console
 import Course
 
-/// The site's front page: a running cluster, the way into the tour, and the table of contents.
+/// The site's front page, with a running cluster and the ways into the course, and the page that lists all others.
 struct FrontPage {
   /// The notes for one audience.
   struct Group {
@@ -11,6 +11,7 @@ struct FrontPage {
 
   /// The page of the chapter that precedes the lessons.
   static let foundations = "note-foundations.html"
+  static let contentsLink = SiteLink(address: "contents.html", title: "All guides and references")
 
   let lessons: [Lesson]
   let groups: [Group]
@@ -26,7 +27,7 @@ struct FrontPage {
     let foundations: Markup =
       pages.contains(Self.foundations) ? "\(link(to: Self.foundations, "the foundations")) and " : ""
     let reading: Markup = """
-      <p>To study a finished Raft instead, read <a href="code-Classroom.html">Figure 2 in one file</a>, look up
+      <p>To study a finished Raft instead, watch <a href="code-Classroom.html">Raft in one file</a> run, look up
       <a href="note-figure-2.html">where each of its rules is implemented</a>, and then
       <a href="note-walkthrough.html">follow a write and a read through the code</a>. These pages reveal solutions.</p>
       """
@@ -52,13 +53,28 @@ struct FrontPage {
       \(LayerDiagram(lessons: lessons).markup(beside: course))
       <h2 id="start">Get started</h2>
       \(LabSetup.first(of: lessons, in: checkout, from: repository).markup)
-      <h2>Notes</h2>
+      <h2>More</h2>
+      <ul>\(links(to: more))</ul>
+      """
+    return Article(name: "index.html", title: "RaftLabs", content: content)
+  }
+
+  var contents: Article {
+    let content: Markup = """
+      <h1>\(Self.contentsLink.title)</h1>
       <div class="groups">\(groups.map(markup))</div>
       <h2>Supporting code</h2>
       <ul class="columns">\(links(to: sources.map { ($0.name, $0.title) }))</ul>
       <p>Tests by lesson: \(lessons.map { link(to: $0.testPage, "\($0.number)") })</p>
       """
-    return Article(name: "index.html", title: "RaftLabs", content: content)
+    return Article(name: Self.contentsLink.address, title: Self.contentsLink.title, content: content)
+  }
+
+  /// The first guide for each audience that the site has, and the list of all others.
+  private var more: [(address: String, title: String)] {
+    let names = ["questions", "students", "teaching", "state-machine"].map { "note-\($0).html" }
+    let articles = names.compactMap { name in groups.flatMap(\.articles).first { $0.name == name } }
+    return articles.map { ($0.name, $0.title) } + [(Self.contentsLink.address, Self.contentsLink.title)]
   }
 
   private func markup(of group: Group) -> Markup {

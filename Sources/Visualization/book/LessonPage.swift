@@ -71,28 +71,12 @@ struct LessonPage {
       """
     return """
       <h2 id="watch">Scenarios</h2>
-      \(scenarios.enumerated().map { markup(of: $1, isOpen: $0 == 0) })
+      \(scenarios.enumerated().map { $1.markup(isOpen: $0 == 0, markdown: markdown) })
       <p>To inject your own faults, open
       <a href="\(SiteBar.playground.address)#lesson=\(lesson.number)">free play with this lesson’s servers</a>.\
       \(isLive ? "" : fallback)</p>
       \(challenges)
       """
-  }
-
-  private func markup(of scenario: RunPages.ScenarioPage, isOpen: Bool) -> Markup {
-    let title = scenario.text.lines.first?.title ?? ""
-    // A scenario's headings are not sections of this page.
-    let transcript = scenario.text.lines.dropFirst().map { $0.hasPrefix("## ") ? "**\($0.title)**" : String($0) }
-    let content: Markup = """
-      <iframe src="\(scenario.page.name)" title="\(title)" loading="lazy"></iframe>
-      <p><a href="\(scenario.page.name)">Open this scenario in its own page</a></p>
-      <details><summary>Annotated transcript</summary>
-      <p>Lines that begin with &gt; are commands. The prefix t2 marks a message from term 2, and 2.5 is the entry with
-      term 2 at index 5. In a log, a vertical bar follows the last committed entry.</p>
-      \(markdown.at(scenario.path).markup(of: transcript[...]))</details>
-      """
-    return Fold.section(
-      "<h3 id=\"scenario-\(title.anchor)\">\(markdown.inlineMarkup(title))</h3>", content, isOpen: isOpen)
   }
 
   // MARK: The solution

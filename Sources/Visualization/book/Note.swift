@@ -21,7 +21,7 @@ struct Note {
   /// The page that shows the note. Its name does not depend on the note's folder, so links survive a move.
   var page: String { lesson?.page ?? "note-\(name).html" }
   /// The page that shows a scenario's run.
-  var runPage: String { "run-\(name).html" }
+  var runPage: String { "\(ScenarioFile.isClassroom(path) ? "classroom" : "run")-\(name).html" }
   /// The text before the first section.
   var introduction: String { Self.split(text, at: "## ").introduction }
   var parts: [Part] { Self.split(text, at: "## ").parts }

@@ -10,10 +10,29 @@ struct RunPages {
     let path: String
     let text: String
     let page: SitePage
+
+    /// A fold with the page in a frame, and the scenario's text.
+    func markup(isOpen: Bool, markdown: Markdown) -> Markup {
+      let title = text.lines.first?.title ?? ""
+      // A scenario's headings are not sections of the page around it.
+      let transcript = text.lines.dropFirst().map { $0.hasPrefix("## ") ? "**\($0.title)**" : String($0) }
+      let content: Markup = """
+        <iframe src="\(page.name)" title="\(title)" loading="lazy"></iframe>
+        <p><a href="\(page.name)">Open this scenario in its own page</a></p>
+        <details><summary>Annotated transcript</summary>
+        <p>Lines that begin with &gt; are commands. The prefix t2 marks a message from term 2, and 2.5 is the entry with
+        term 2 at index 5. In a log, a vertical bar follows the last committed entry.</p>
+        \(markdown.at(path).markup(of: transcript[...]))</details>
+        """
+      return Fold.section(
+        "<h3 id=\"scenario-\(title.anchor)\">\(markdown.inlineMarkup(title))</h3>", content, isOpen: isOpen)
+    }
   }
 
   /// The scenarios that make up the tour.
   let tour: [ScenarioFile]
+  /// The scenarios that run on the classroom server.
+  let classroom: [ScenarioPage]
   private let scenarios: [ScenarioPage]
   private let others: [SitePage]
 
@@ -22,15 +41,24 @@ struct RunPages {
     notes: [Note] = [], servers: LiveServers?, challenges: [Playgrounds.Challenge] = []
   ) throws {
     func page(_ name: String, _ title: String, _ content: ViewerPage.Content) throws -> SitePage {
-      let banner: Markup = "\(ReaderMode.script)\(SiteBar(lessons: lessons, current: name).markup)"
+      let banner: Markup = "\(ReaderMode.script)\(SiteBar(lessons: lessons, in: checkout, current: name).markup)"
       let page = ViewerPage(title: title, content: content, banner: banner)
       return SitePage(name: name, html: try page.html(in: checkout, viewer: .external))
     }
     let files = try Self.readScenarios(in: checkout)
-    scenarios = try files.map { note, file in
+    func story(_ file: ScenarioFile) throws -> Playgrounds {
       var file = file
       if let listing = code.listings[file.path] { file.recording = try listing.annotatedRecording() }
-      var playgrounds = Playgrounds(.story, stories: [file])
+      return Playgrounds(.story, stories: [file])
+    }
+    classroom = try Self.readScenarios(in: checkout, below: ScenarioFile.classroomFolder).map { note, file in
+      var playgrounds = try story(file)
+      playgrounds.article = Playgrounds.Link(title: "More runs, and the source", address: SiteBar.classroom.address)
+      let html = try page(note.runPage, note.title, playgrounds.content)
+      return ScenarioPage(lesson: file.lesson, path: note.path, text: note.text, page: html)
+    }
+    scenarios = try files.map { note, file in
+      var playgrounds = try story(file)
       if file.recording == nil, let servers { playgrounds.add(servers.module, for: servers.lessons) }
       let lesson = lessons.first { $0.number == file.topic } ?? lessons.first { $0.number == file.lesson }
       playgrounds.article = Self.article(about: note, among: notes, in: lesson)
@@ -68,12 +96,14 @@ struct RunPages {
     return lesson.map { Playgrounds.Link(title: "Lesson \($0.number)", address: "\($0.page)#watch") }
   }
 
-  /// Reads the scenarios in `Notes/stories`, in teaching order.
-  static func readScenarios(in checkout: Checkout) throws -> [(note: Note, file: ScenarioFile)] {
-    try ScenarioFile.all(of: checkout).map { (Note(path: $0.path, text: $0.readableText), $0) }
+  /// Reads the scenarios in a folder, in teaching order.
+  static func readScenarios(in checkout: Checkout, below folder: String = ScenarioFile.folder) throws -> [(
+    note: Note, file: ScenarioFile
+  )] {
+    try ScenarioFile.all(in: folder, of: checkout).map { (Note(path: $0.path, text: $0.readableText), $0) }
   }
 
-  var pages: [SitePage] { scenarios.map(\.page) + others }
+  var pages: [SitePage] { (classroom + scenarios).map(\.page) + others }
 
   func scenarios(of lesson: Lesson) -> [ScenarioPage] { scenarios.filter { $0.lesson == lesson.number } }
 }

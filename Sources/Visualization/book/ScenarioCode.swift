@@ -25,7 +25,8 @@ struct ScenarioCode {
   /// Reads the code of the scenarios whose solutions are all in the checkout.
   init(in checkout: Checkout, references: References) throws {
     let sources = TokenizedFiles(in: checkout)
-    for scenario in try ScenarioFile.all(of: checkout) where checkout.exists(ScenarioFile.codePath(of: scenario.path)) {
+    for scenario in try ScenarioFile.allWithCode(of: checkout)
+    where checkout.exists(ScenarioFile.codePath(of: scenario.path)) {
       guard var listing = scenario.code(in: checkout, sources) else {
         outdated.append(scenario.path)
         continue
@@ -33,17 +34,20 @@ struct ScenarioCode {
       for index in listing.functions.indices {
         let function = listing.functions[index]
         listing.functions[index].address = references.address(ofLine: function.line, in: function.path)
-        add(function, of: scenario)
+        add(function, pathCount: listing.pathCount(ofFunction: index), of: scenario)
       }
       let earlier = scenario.lesson > 1 ? " and earlier labs" : ""
-      listing.warning = "Spoilers: the code solves lab \(scenario.lesson)\(earlier)."
+      // The classroom server's code is what its scenarios are for.
+      if !ScenarioFile.isClassroom(scenario.path) {
+        listing.warning = "Spoilers: the code solves lab \(scenario.lesson)\(earlier)."
+      }
       listings[scenario.path] = listing
     }
   }
 
-  /// Prefers a scenario of the function's own lesson, which reveals no later solution, then one that names it often.
-  private mutating func add(_ function: CodeListing.Function, of scenario: ScenarioFile) {
-    let rank = (scenario.lesson, -scenario.text.byteRanges(of: "<!-- code: \(function.name) -->").count)
+  /// Prefers a scenario of the function's own lesson, which reveals no later solution, then one with many paths.
+  private mutating func add(_ function: CodeListing.Function, pathCount: Int, of scenario: ScenarioFile) {
+    let rank = (scenario.lesson, -pathCount)
     if let best = appearances[function.path]?[function.line], best.rank <= rank { return }
     appearances[function.path, default: [:]][function.line] = Appearance(
       name: function.name, line: function.line, scenario: scenario, rank: rank)
@@ -56,7 +60,9 @@ struct ScenarioCode {
     // In a query, a plus stands for a space.
     let location = "\(file.name.replacing("+", with: "%2B")):\(appearance.line)"
     let address = "\(note.runPage)#scenario=\(note.name)&code=\(location)"
-    let later = appearance.scenario.lesson == lesson?.number ? "" : " (reveals lab \(appearance.scenario.lesson))"
+    let later =
+      lesson == nil || appearance.scenario.lesson == lesson?.number
+      ? "" : " (reveals lab \(appearance.scenario.lesson))"
     return "<a href=\"\(address)\" title=\"\(note.title)\">Watch <code>\(appearance.name)</code> run\(later)</a>"
   }
 }

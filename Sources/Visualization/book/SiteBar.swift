@@ -15,12 +15,23 @@ struct SiteBar {
   static let home = SiteLink(address: "index.html", title: "Home")
   static let tour = SiteLink(address: "tour.html", title: "Tour")
   static let playground = SiteLink(address: "playground.html", title: "Playground")
+  static let classroom = SiteLink(address: "code-Classroom.html", title: "Raft in one file")
+  static let challenges = SiteLink(address: ChallengesPage.name, title: "Challenges")
+  static let questions = SiteLink(address: "note-questions.html", title: "Questions")
   static let rules = SiteLink(address: Rule.page, title: "Rules")
   static let glossary = SiteLink(address: "note-glossary.html", title: "Glossary")
 
-  let lessons: [Lesson]
+  private let lessons: [Lesson]
+  /// A student repository does not have the classroom server.
+  private let hasClassroom: Bool
   /// The file name of the page that shows the bar.
   var current: String?
+
+  init(lessons: [Lesson], in checkout: Checkout, current: String? = nil) {
+    self.lessons = lessons
+    hasClassroom = checkout.exists(Layout.folder(of: "Classroom"))
+    self.current = current
+  }
 
   var markup: Markup {
     let items = lessons.map { lesson -> Markup in
@@ -31,9 +42,9 @@ struct SiteBar {
       <nav class="site-bar" aria-label="Site">
       <a class="site-name" href="\(Self.home.address)" aria-label="RaftLabs home">RaftLabs</a>
       <div class="site-links">
-      \([Self.tour, Self.playground].map(link))
+      \(([Self.tour] + (hasClassroom ? [Self.classroom] : [])).map(link))
       <details class="site-lessons"><summary>Lessons</summary><ul>\(items)</ul></details>
-      \([Self.rules, Self.glossary].map(link))
+      \([Self.playground, Self.challenges, Self.questions, Self.rules, Self.glossary].map(link))
       </div>
       <div class="site-search" role="search" aria-label="Site">
       <input type="search" placeholder="Search" aria-label="Search the site" role="combobox" aria-expanded="false"

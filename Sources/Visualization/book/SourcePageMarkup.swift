@@ -21,7 +21,7 @@ struct SourcePageMarkup {
   }
 
   /// Renders a module or a test suite: its overview, the files to read first, and a fold for each of the others.
-  var article: Article {
+  func article(introducedBy introduction: Markup = "") -> Article {
     let order: Markup = source.isTestSuite ? "<p>The suites are in the order in which you get them to pass.</p>" : ""
     let first = source.files.prefix(1).map(\.name) + (source.overview?.firstFiles ?? [])
     let files = source.files.map { file in
@@ -30,6 +30,7 @@ struct SourcePageMarkup {
     let content: Markup = """
       <h1>\(source.title)</h1>
       \(overview ?? order)
+      \(introduction)
       \(files.count > 1 ? Fold.toggle(".section", "all files") : "")
       \(files)
       """

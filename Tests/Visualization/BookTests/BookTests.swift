@@ -48,7 +48,7 @@ struct BookTests {
 
   @Test("a function links to a scenario that executes it, which has only its own code, behind a warning")
   func executedCode() throws {
-    let link = /href="run-2-figure-8.html#scenario=2-figure-8&amp;code=Replication.swift:\d+"[^>]*>Watch <code>(.*?)</
+    let link = /href="run-2-[\w-]+.html#scenario=2-[\w-]+&amp;code=Replication.swift:\d+"[^>]*>Watch <code>(.*?)</
     #expect(try html(of: "lesson-2.html").matches(of: link).contains { $0.1 == "Replication.commitIndex" })
     #expect(try html(of: "lesson-4.html").containsBytes("code=Log%2BCompaction.swift:"))
     let page = try html(of: "run-1-split-vote.html")
@@ -121,7 +121,7 @@ struct BookTests {
     }
     #expect(order[2...6] == ["lesson-1.html", "handout-1.html", "tests-1.html", "hunt-1.html", "lesson-2.html"])
     let articles = try Self.pages.get().filter { $0.html.containsBytes("src=\"article.js\"") }.map(\.name)
-    #expect(Set(articles).subtracting(order) == ["index.html"])
+    #expect(Set(articles).subtracting(order) == ["index.html", "contents.html"])
   }
 
   @Test("the search index has pages, headings, rules, glossary entries, types and functions, and its links work")
@@ -227,9 +227,24 @@ struct BookTests {
     #expect(expandedFiles == ["SequentialModel", "LinearizabilityChecker", "Search"])
   }
 
-  @Test("the front page groups the notes as the documentation's index does")
-  func frontPage() throws {
-    #expect(try html(of: "index.html").contains(#/<h3>Instructors</h3><ul><li[^>]*><a href="note-teaching.html">/#))
+  @Test("the contents group the notes as the documentation's index does, and the front page omits the references")
+  func contents() throws {
+    #expect(try html(of: "contents.html").contains(#/<h3>Instructors</h3><ul><li[^>]*><a href="note-teaching.html">/#))
+    #expect(try html(of: "contents.html").containsBytes("note-peer-protocol.html"))
+    let front = try html(of: "index.html")
+    #expect(front.containsBytes("\"contents.html\"") && !front.contains(/format|protocol|code-Wire/))
+  }
+
+  @Test("the menu leads to the classroom server, whose page shows its runs without a warning")
+  func classroom() throws {
+    let menu = try #require(try html(of: "tour.html").firstMatch(of: /(?s)<nav class="site-bar".*?<\/nav>/)).0
+    #expect(["code-Classroom.html", "challenges.html", "note-questions.html"].filter { !menu.contains($0) } == [])
+    let page = try html(of: "code-Classroom.html")
+    let frames = page.matches(of: /<iframe src="(.*?)"/).map { String($0.1) }
+    #expect(frames == ["1-election", "2-repair", "3-figure-8"].map { "classroom-\($0).html" })
+    #expect(page.containsBytes("Watch <code>ClassroomServer.appendEntries</code> run<"))
+    let run = try html(of: frames[2])
+    #expect(run.containsBytes("ClassroomServer.advanceCommitIndex") && !run.containsBytes("Spoilers"))
   }
 
   @Test("the rule page lists every rule")

@@ -45,7 +45,7 @@ struct HandoutSiteTests {
     let names = pages.map(\.name)
     let expected = ["tour.html", "playground.html", "run-2-figure-8.html", "handout-2.html", "tests-2.html"]
     let missing: [String] = expected.filter { !names.contains($0) }
-    let unwanted: [String] = names.filter { $0.contains(/^(hunt|bug)-|-3\b|Classroom|walkthrough|note-figure-2/) }
+    let unwanted: [String] = names.filter { $0.contains(/^(hunt|bug)-|-3\b|[Cc]lassroom|walkthrough|note-figure-2/) }
     #expect(missing == [])
     #expect(unwanted == [])
 

@@ -65,7 +65,7 @@ struct LessonPageTests {
   func fileNames() {
     let content: Markup = "<h2 id=\"a\">PreVote</h2><h2 id=\"b\">Log+Term.swift</h2><h2 id=\"c\">Questions</h2>"
     let article = Article(name: "a.html", title: "", content: content)
-    let page = ArticleLayout(bar: SiteBar(lessons: []), readingOrder: []).page(of: article).html
+    let page = ArticleLayout(bar: SiteBar(lessons: [], in: .repository), readingOrder: []).page(of: article).html
     #expect(page.contains(">PreVote</a>") && page.contains(">Log+<wbr>Term.swift</a>"))
   }
 }

@@ -51,7 +51,9 @@ struct ExecutedCodeTests {
   @Test("each checked-in code file belongs to its scenario's recording and to the solutions")
   func checkedInFiles() throws {
     let sources = TokenizedFiles(in: .repository)
-    let upToDateScenarios = try ScenarioFile.all(of: .repository).filter { $0.code(in: .repository, sources) != nil }
+    let upToDateScenarios = try ScenarioFile.allWithCode(of: .repository).filter {
+      $0.code(in: .repository, sources) != nil
+    }
     let outdated = Set(Checkout.repository.files(below: ScenarioFile.codeFolder))
       .subtracting(upToDateScenarios.map { ScenarioFile.codePath(of: $0.path) })
     #expect(
@@ -78,7 +80,10 @@ struct ExecutedCodeTests {
   func commitRule() throws {
     let events = try executedCode("2-figure-8").events
     let skipped = try #require(events.last { $0.command == "deliver S2 S1" }?.skipped["Replication.commitIndex"])
-    #expect(skipped == ["{ highest = log.last.index }", "{ highest = progress.matchIndex }"])
+    #expect(
+      skipped == [
+        "{ replicas.insert(progress.follower) }", "{ highest = log.last.index }", "{ highest = progress.matchIndex }",
+      ])
     let proposal = try #require(events.first { $0.command == "propose S1 pay" }?.skipped["Replication.commitIndex"])
     #expect(proposal.first == "{ return false }")
   }

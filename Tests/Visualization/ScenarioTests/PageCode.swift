@@ -7,6 +7,7 @@ import Testing
 struct PageCode {
   struct Function: Decodable {
     let name: String
+    let path: String
     let line: Int
     let summary: String
     let text: String
@@ -20,9 +21,10 @@ struct PageCode {
   }
 
   /// An execution path: the ranges of a function that its calls skipped during one event.
-  private struct Path: Decodable {
+  struct Path: Decodable {
     let function: Int
     let skipped: [Range<Int>]
+    let unknown: [Range<Int>]
   }
 
   private struct Source: Decodable {
@@ -36,7 +38,7 @@ struct PageCode {
 
   let functions: [Function]
   /// For each event, the scenario's command that caused it, and the code that each of its functions skipped.
-  private(set) var events: [(command: String, skipped: [String: [String]])] = []
+  private(set) var events: [(command: String, paths: [Path], skipped: [String: [String]])] = []
 
   init(_ listing: CodeListing) throws {
     let lines = try listing.annotatedRecording().lines
@@ -49,7 +51,7 @@ struct PageCode {
       guard line.hasPrefix("{\"is\":\"executed\"") else { continue }
       let paths = try JSONDecoder().decode(Executed.self, from: Data(line.utf8)).paths.map { source.paths[$0] }
       let skipped = paths.map { (functions[$0.function].name, functions[$0.function].texts(of: $0.skipped)) }
-      events.append((command, Dictionary(skipped, uniquingKeysWith: +)))
+      events.append((command, paths, Dictionary(skipped, uniquingKeysWith: +)))
     }
   }
 }

@@ -21,7 +21,7 @@ extension StoryTests {
       let program = try InstrumentedProgram(#require(Self.testProgram), profile: profile, toolchain: .find())
       // Otherwise, a lazy global's initializer would count for whichever scenario happens to run first.
       for path in Self.paths { _ = try Self.run(path) }
-      for scenario in try ScenarioFile.all(of: .repository) {
+      for scenario in try ScenarioFile.allWithCode(of: .repository) {
         let run = try Self.run(scenario.path, counters: CounterReadings { Array(counters) })
         let recording = CounterRecording(ScenarioFile.heading(for: scenario.text) + run.recording)
         let evaluation = CoverageEvaluation(of: program, in: .repository) { Self.origin(of: $0, in: scenario) }
@@ -52,7 +52,8 @@ extension StoryTests {
   private static func origin(of function: SourceFunction, in scenario: ScenarioFile) -> SourceFunction.Origin {
     let path = function.path(in: Checkout.repository.root)
     guard let lesson = Lesson.all.first(where: { path.hasPrefix($0.sourceFolder + "/") }) else {
-      return path.hasSuffix("/Lesson\(scenario.lesson).swift") ? .lesson : .given
+      return path.hasSuffix("/Lesson\(scenario.lesson).swift") || ScenarioFile.isClassroom(scenario.path)
+        ? .lesson : .given
     }
     guard function.text.lines.contains(where: HoleMarkers.isMarker) else { return .given }
     return lesson.number == scenario.lesson ? .lesson : .earlierLesson

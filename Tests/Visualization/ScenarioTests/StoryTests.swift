@@ -1,4 +1,5 @@
 import Checkers
+import Classroom
 import Console
 import Course
 import CourseTestSupport
@@ -8,6 +9,7 @@ import Playground
 import Simulator
 import TestTraits
 import Testing
+import Vocabulary
 
 @testable import Challenges
 
@@ -32,13 +34,18 @@ struct StoryTests {
     var scenario = try #require(
       NarratedScenario(text), "the scenario needs a line such as: Lesson 1, 3 servers, seed 1.")
     scenario.counters = counters
-    guard path == figure8WithoutRule else { return try scenario.run() }
-    return scenario.run { trace in
-      var playground = Playground<ReplicaCounting>(
-        servers: scenario.servers, seed: scenario.seed, trace: trace, abilities: [.propose])
-      playground.cluster.conventions = .onlyHarm
-      return playground
+    func run<Server: ReplicatedLog>(on _: Server.Type) -> NarratedRun {
+      scenario.run { trace in
+        var playground = Playground<Server>(
+          servers: scenario.servers, seed: scenario.seed, trace: trace,
+          wording: Wording(showing: [.progress], prompt: ""),
+          abilities: [.propose])
+        playground.cluster.conventions = .onlyHarm
+        return playground
+      }
     }
+    if ScenarioFile.isClassroom(path) { return run(on: ClassroomServer.self) }
+    return path == figure8WithoutRule ? run(on: ReplicaCounting.self) : try scenario.run()
   }
 
   @Test("a scenario's output and recording match its run", arguments: paths)

@@ -109,7 +109,7 @@ struct ArticlePageTests {
       let index = try SearchIndex(pages: [link], glossary: nil, articles: [Self.article], sources: []).script()
       for file in try SitePage.assets(in: .repository) + [index] { try site.write(file.html, to: file.name) }
       // The browser opens a copy of the page in another folder.
-      let page = ArticleLayout(bar: SiteBar(lessons: []), readingOrder: []).page(of: Self.article).html
+      let page = ArticleLayout(bar: SiteBar(lessons: [], in: .repository), readingOrder: []).page(of: Self.article).html
         .replacing("<head>", with: "<head><base href=\"\(site.url("a.html").absoluteString)\">")
       try site.write(page, to: "a.html")
       let outcome = try #require(Browser.installed).run(steps, in: site.url("a.html"))

@@ -25,8 +25,8 @@ package struct CodeListing {
   private struct Path: Encodable {
     let function: Int
     let skipped: [Range<Int>]
-    /// The number of events that took this path.
-    let count: Int
+    /// The code that may or may not have run.
+    let unknown: [Range<Int>]
   }
 
   private struct Record: Encodable {
@@ -56,12 +56,17 @@ package struct CodeListing {
         summary: excerpt.summary, text: String(excerpt.text), keywords: excerpt.keywords,
         comments: excerpt.comments, guardBlocks: excerpt.guardBlocks)
     }
-    var counts = Array(repeating: 0, count: code.paths.count)
-    for path in events.lazy.flatMap(\.paths) { counts[path] += 1 }
-    paths = zip(code.paths, counts).map { path, count in
-      Path(function: path.function, skipped: path.skipped.map(excerpts[path.function].range(ofTokens:)), count: count)
+    paths = code.paths.map { path in
+      let excerpt = excerpts[path.function]
+      let marks = CodeMarks(for: excerpt.flow, skipped: path.skipped)
+      return Path(
+        function: path.function, skipped: marks.ranges(marked: .skipped).map(excerpt.range),
+        unknown: marks.ranges(marked: .unknown).map(excerpt.range))
     }
   }
+
+  /// Returns the number of different paths that the events took through one of `functions`.
+  package func pathCount(ofFunction index: Int) -> Int { paths.count { $0.function == index } }
 
   /// Returns the recording with a `source` record after its header, and an `executed` record after each handler.
   package func annotatedRecording() throws -> String {

@@ -25,7 +25,7 @@ package struct ExecutedCode: Codable, Equatable, Sendable {
   struct Path: Codable, Hashable, Sendable {
     /// An index into `functions`.
     let function: Int
-    /// The tokens that did not run, counted from the function's first.
+    /// The tokens whose count was zero, counted from the function's first. `CodeMarks` interprets them.
     let skipped: [Range<Int>]
   }
 

@@ -5,12 +5,14 @@ struct FunctionText {
   /// The 1-based line on which it starts.
   let line: Int
   let text: Substring
+  let flow: ControlFlow
   private let file: TokenizedFile
   private let tokens: ArraySlice<Token>
 
   init(_ tokens: Range<Int>, in file: TokenizedFile) {
     self.file = file
     self.tokens = file.tokens[tokens]
+    flow = ControlFlow(of: self.tokens)
     line = file.line(ofToken: tokens.lowerBound)
     text = file.text[file.lines[line - 1].startIndex..<file.tokens[tokens.upperBound - 1].range.upperBound]
   }
@@ -37,11 +39,7 @@ struct FunctionText {
 
   /// The `else` block of each `guard`, including its braces.
   var guardBlocks: [Range<Int>] {
-    tokens.indices.filter { tokens[$0] == "guard" }.compactMap { start in
-      guard let keyword = tokens[start...].outermostIndices.first(where: { tokens[$0] == "else" }) else { return nil }
-      let braces = tokens[(keyword + 1)...].outermostIndices.prefix(2).map { tokens[$0] }
-      return braces.count == 2 ? offsets(from: braces[0], through: braces[1]) : nil
-    }
+    flow.statements.filter { flow.tokens[$0.keyword] == "guard" }.map { range(ofTokens: $0.block) }
   }
 
   /// Returns the extent of some tokens, which are counted from the function's first.

@@ -33,6 +33,8 @@ extension Handout {
       guard Lesson.all.filter({ $0.owns(path) }).allSatisfy(selection.lessons.contains) else { return false }
       guard !Lesson.all.contains(where: { isWithheld(path, of: $0) }) else { return false }
       guard path != Handout.legacyRecord, hasCluster || path != "Notes/guides/cluster.md" else { return false }
+      // The classroom server is not handed out, so neither are its scenarios, their recordings and their code.
+      guard !(path.hasPrefix(ScenarioFile.folder) && path.contains("/classroom-server/")) else { return false }
       if path.hasPrefix(ScenarioFile.codeFolder + "/") { return hasSolutions(forScenarioCode: path) }
       let folders = path.split(separator: "/").map(String.init)
       return switch folders[0] {

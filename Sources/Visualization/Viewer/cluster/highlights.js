@@ -1,22 +1,27 @@
 // Highlights the parts of the display that a step of a scenario names. Each has its name in `data-part`.
 
 /**
- * Returns the parts that a pattern names. In `*:2-4`, the star stands for any server, and the range for each index.
+ * Returns whether a pattern names a part. In `*:2-4`, the star stands for any server, and the range for each index.
+ * @param {string} pattern
+ * @param {string} part
+ * @returns {boolean}
+ */
+export function isPartNamed(pattern, part) {
+  const [wanted, found] = [pattern, part].map(name => name.split(/([:> ])/));
+  return found.length === wanted.length && found.every((word, place) => {
+    const [first, last] = wanted[place].split("-").map(Number);
+    return ["*", word].includes(wanted[place]) || (first <= Number(word) && Number(word) <= last);
+  });
+}
+
+/**
  * @param {Element} viewer
  * @param {string} pattern
  * @returns {Element[]}
  */
 export function partsNamed(viewer, pattern) {
-  const words = (/** @type {string} */ name) => name.split(/([:> ])/);
-  const wanted = words(pattern);
-  const fits = (/** @type {string} */ word, /** @type {number} */ place) => {
-    const [first, last] = wanted[place].split("-").map(Number);
-    return ["*", word].includes(wanted[place]) || (first <= Number(word) && Number(word) <= last);
-  };
-  return [...viewer.querySelectorAll("[data-part]")].filter(part => {
-    const found = words(part.getAttribute("data-part") ?? "");
-    return found.length === wanted.length && found.every(fits);
-  });
+  return [...viewer.querySelectorAll("[data-part]")]
+    .filter(part => isPartNamed(pattern, part.getAttribute("data-part") ?? ""));
 }
 
 /**

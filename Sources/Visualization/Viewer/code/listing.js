@@ -1,8 +1,8 @@
 // Draws one function with the lines that an event executed.
 
 import { html } from "../dom.js";
+import { locationOf } from "./focus.js";
 import { codeLines } from "./lines.js";
-import { locationOf } from "./ranking.js";
 
 /** @import { CodePath, SourceFunction } from "../types.js" */
 /** @import { CodeLine, Piece } from "./lines.js" */
@@ -12,22 +12,24 @@ const minFoldedLines = 5;
 
 /** The symbol and the description of a line in each state. */
 const lineMarks = {
-  ran: ["●", "ran"], failed: ["↩", "ran"], skipped: ["", "did not run"], blank: ["", ""],
+  ran: ["●", "ran"], failed: ["↩", "ran"], unknown: ["?", "may have run"],
+  skipped: ["", "did not run"], blank: ["", ""],
 };
 
 /**
  * Returns a fold with a function. Its lines are drawn when it is first opened.
  * @param {SourceFunction} subject
  * @param {CodePath} path
- * @param {boolean} isOpen
+ * @param {{ isOpen?: boolean, isRefusal?: boolean }} options
  * @returns {HTMLElement}
  */
-export function functionFold(subject, path, isOpen) {
+export function functionFold(subject, path, { isOpen = false, isRefusal = false } = {}) {
   const location = subject.address ? locationOf(subject) : `${subject.path}:${subject.line}`;
   const fold = html("details", { class: "function" },
     html("summary", {}, html("code", {}, subject.name), " ", html("span", {}, location)));
   const draw = () => {
-    if (fold.open && fold.children.length === 1) fold.append(introduction(subject), listing(codeLines(subject, path)));
+    if (!fold.open || fold.children.length > 1) return;
+    fold.append(introduction(subject), listing(codeLines(subject, path, isRefusal)));
   };
   fold.addEventListener("toggle", draw);
   fold.open = isOpen;
@@ -82,10 +84,11 @@ function lineElements({ number, state, label, pieces, comment, indentation }) {
  * @param {CodeLine["state"]} state
  * @returns {Node | string}
  */
-function pieceNode({ text, isSkipped, isKeyword, isComment }, state) {
+function pieceNode({ text, mark, isKeyword, isComment }, state) {
   if (isComment) return html("i", {}, text);
   const node = isKeyword ? html("b", {}, text) : text;
-  return isSkipped && state !== "skipped" ? html("s", {}, node) : node;
+  if (mark === "unknown") return html("u", { title: "The counters cannot tell whether this ran." }, node);
+  return mark === "skipped" && state !== "skipped" ? html("s", {}, node) : node;
 }
 
 /**

@@ -2,13 +2,13 @@
 
 import { captionOf } from "../cluster/caption.js";
 import { find, html, isEmbedded } from "../dom.js";
+import { changesOf } from "./changes.js";
+import { decidingPath, focusOfStep, mentions } from "./focus.js";
 import { functionFold } from "./listing.js";
-import { isFunctionNamed, isOwnDecision, mainEvent, rankedPaths } from "./ranking.js";
+import { valueSections } from "./values.js";
 
 /** @import { CodePath, RunEvent, Source } from "../types.js" */
-
-/** How many of an event's functions are unfolded, whichever lesson they are from. */
-const minOpenFunctions = 3;
+/** @import { Focus, Subject } from "./focus.js" */
 
 export class CodePane {
   /** @param {Viewer} viewer */
@@ -22,9 +22,11 @@ export class CodePane {
     this.isRequested = !isEmbedded && document.documentElement.classList.contains("reader");
     /** @type {RunEvent[]} The events that the menu lists. */
     this.events = [];
-    /** @type {RunEvent | undefined} The event that the step is about, until the reader selects another. */
-    this.mainEvent = undefined;
-    /** The name or location of the function to show first. */
+    /** @type {Focus | undefined} The event that the step is about, until the reader selects another. */
+    this.focus = undefined;
+    /** @type {Focus & { functionName: string } | undefined} That event, and the function that the step names. */
+    this.stepFocus = undefined;
+    /** The name or location of the function that a link asks for. */
     this.wanted = "";
     /** @type {RunEvent | undefined | null} Null if nothing has been drawn. */
     this.shown = null;
@@ -55,7 +57,7 @@ export class CodePane {
   get addressFields() {
     if (!this.isVisible) return {};
     const isLast = this.viewer.selected === this.viewer.run.events.length - 1;
-    const isDefault = isLast && (this.mainEvent || !this.events.length);
+    const isDefault = isLast && (this.focus || !this.events.length);
     return { code: this.wanted || "on", event: isDefault ? undefined : this.viewer.selected };
   }
 
@@ -76,21 +78,19 @@ export class CodePane {
   }
 
   /**
-   * Offers the events of a scenario's step, and picks the one that the step is about. A step that only draws a
-   * conclusion can name a function that ran earlier.
+   * Offers the events of a scenario's step, and picks the one that the step is about.
    * @param {number} first
-   * @param {string} wanted
-   * @returns {boolean} False if no such event executes the wanted function.
+   * @param {Subject} subject
+   * @param {string} wanted The function that a link asks for, if any.
+   * @returns {boolean} False if no event executes the wanted function.
    */
-  openStep(first, wanted) {
-    const { source } = this;
-    if (!source) return true;
-    const own = this.eventsFrom(first);
+  openStep(first, subject, wanted = "") {
+    if (!this.source) return true;
     this.wanted = wanted;
-    this.mainEvent = mainEvent(source, own.length || !wanted ? own : this.eventsFrom(0), wanted);
+    this.focus = focusOfStep(this.viewer.run, first, subject, wanted);
+    this.stepFocus = this.focus && { ...this.focus, functionName: subject.functionName };
     this.list(first);
-    const path = this.mainEvent && rankedPaths(source, this.mainEvent, wanted)[0];
-    return !wanted || (path !== undefined && isFunctionNamed(source.functions[path.function], wanted));
+    return !wanted || this.focus !== undefined;
   }
 
   /**
@@ -111,6 +111,8 @@ export class CodePane {
     this.element.hidden = !isVisible;
     if (!source || !isVisible) return;
     const event = this.currentEvent();
+    // During an animation, the picture passes the step's event. The remark would flicker if it followed that.
+    find(this.element, ".code-moment").hidden = !event || event !== this.focus?.event || event === this.events.at(-1);
     if (event !== this.shown) this.draw(source, event);
     this.shown = event;
   }
@@ -119,7 +121,7 @@ export class CodePane {
   currentEvent() {
     const { run, selected, stage } = this.viewer;
     // Nobody could read the code of each event in an animation.
-    if (this.mainEvent && (stage.playback.isPlaying || selected === run.events.length - 1)) return this.mainEvent;
+    if (this.focus && (stage.playback.isPlaying || selected === run.events.length - 1)) return this.focus.event;
     /** @type {RunEvent | undefined} */
     const event = run.lastHandled(selected);
     const isBeforeStep = run.isScripted && (event?.number ?? 0) < (this.events[0]?.number ?? Infinity);
@@ -139,27 +141,39 @@ export class CodePane {
     const place = `${event?.executed && !events.includes(event) ? "Earlier, on" : "On"} ${event?.by}`;
     const caption = event && captionOf({ run, event: event.number, state: run.worldAfter(event.number) });
     find(element, "h2").replaceChildren(...event ? [html("span", {}, place), ` ${caption}${replyOf(event)}`] : []);
-    const functions = find(element, ".functions");
-    if (event?.executed?.length) functions.replaceChildren(...this.folds(source, event));
-    else functions.replaceChildren(html("p", {}, this.reasonForNoCode(event)));
-    functions.scrollTop = 0;
+    find(element, ".values").replaceChildren(...event ? valueSections(run, source, event) : []);
+    if (event?.executed?.length) this.drawFunctions(source, event);
+    else find(element, ".functions").replaceChildren(html("p", {}, this.reasonForNoCode(event)));
   }
 
   /**
+   * Shows the function that decided the event, and folds the others.
    * @param {Source} source
    * @param {RunEvent} event
-   * @returns {HTMLElement[]}
    */
-  folds(source, event) {
-    const paths = rankedPaths(source, event, this.wanted);
-    const open = paths.filter((path, place) =>
-      place < minOpenFunctions || isOwnDecision(source.functions[path.function]));
-    const rest = paths.filter(path => !open.includes(path));
+  drawFunctions(source, event) {
+    const paths = (event.executed ?? []).map(index => source.paths[index]);
+    const { change, functionName } = event === this.stepFocus?.event
+      ? this.stepFocus : { change: changesOf(this.viewer.run, event)[0], functionName: "" };
+    const deciding = decidingPath(source, { event, change }, this.wanted || functionName);
+    // Only then does a failed guard explain the event. An acknowledgment that commits nothing is a refusal too.
+    const isRefusal = ["rejection", "refusal", "acknowledgment"].includes(change.kind);
+    const first = functionFold(source.functions[deciding.function], deciding, { isOpen: true, isRefusal });
+    const place = (/** @type {CodePath} */ path) =>
+      ["lesson", "earlierLesson", "given"].indexOf(source.functions[path.function].origin);
+    const rest = paths.filter(path => path !== deciding).sort((one, other) => place(one) - place(other))
+      .map(path => functionFold(source.functions[path.function], path));
     const label = `${rest.length} more function${rest.length === 1 ? "" : "s"} ran`;
-    const fold = (/** @type {CodePath} */ path) =>
-      functionFold(source.functions[path.function], path, open.includes(path));
-    const others = html("details", { class: "others" }, html("summary", {}, label), ...rest.map(fold));
-    return rest.length ? [...open.map(fold), others] : open.map(fold);
+    const functions = find(this.element, ".functions");
+    functions.replaceChildren(first);
+    if (rest.length) functions.append(html("details", { class: "others" }, html("summary", {}, label), ...rest));
+    // Scrolls only as far as is needed to show the line that decided.
+    const line = first.querySelector(".line.failed")
+      ?? [...first.querySelectorAll(".line.ran")].filter(row => mentions(row.textContent ?? "", change)).at(-1);
+    if (change.kind === "erasure") line?.classList.add("erasing");
+    functions.scrollTop = 0;
+    const { bottom = 0, height = 0 } = line?.getBoundingClientRect() ?? {};
+    functions.scrollTop = bottom + 1.5 * height - functions.getBoundingClientRect().bottom;
   }
 
   /**

@@ -153,8 +153,8 @@ export class Playground {
       const command = Words.command(failed, play.run.presentation);
       this.report(`These servers depart from the scenario. This is not possible now: ${command}.`);
     }
-    if (this.viewer.code?.openStep(first, wanted ?? functionName) === false) {
-      this.report(`This step does not execute ${wanted ?? functionName}.`);
+    if (this.viewer.code?.openStep(first, { highlights, functionName }, wanted) === false) {
+      this.report(`This step does not execute ${wanted}.`);
     }
     if (!isSetup) this.playback.present(first, { maxDuration: maxStepDuration, elapsed: flightTime });
   }
@@ -195,7 +195,8 @@ export class Playground {
       const { article } = this.catalog.content;
       /** @type {[string, string][]} */
       const back = article && !isEmbedded ? [[article.title, article.address]] : [];
-      narration.offer([...back, ["Open in the playground", `playground.html#${address}`]]);
+      const isPlayable = !scenario.steps[0].story.isOnlyRecorded;
+      narration.offer(isPlayable ? [...back, ["Open in the playground", `playground.html#${address}`]] : back);
     }
     this.sceneMenu.value = scenario ? `scenario=${encodeURIComponent(scenario.name)}` : `lesson=${play.lesson}`;
     this.branchMenu.replaceChildren(new Option("current branch", play.link),

@@ -1,8 +1,8 @@
 // A story from `Notes/stories`, divided into steps. A step is a code block and the prose before it.
 
-import { isFunctionNamed } from "../code/ranking.js";
+import { fitOf } from "../code/focus.js";
 
-/** @import { Content, Settings, Source } from "../types.js" */
+/** @import { Content, Settings } from "../types.js" */
 
 /**
  * @typedef {object} Step
@@ -12,7 +12,7 @@ import { isFunctionNamed } from "../code/ranking.js";
  * @property {string[]} before The commands that lead to the state in which the step starts.
  * @property {string[]} commands
  * @property {string[]} highlights The names of the parts that the prose is about.
- * @property {string} functionName The function that the prose is about, if it names one.
+ * @property {string} functionName The first name such as `Log.store` in the prose, if there is one.
  * @property {boolean} isSetup Whether the step shows only the state that its commands lead to.
  */
 
@@ -52,7 +52,7 @@ export class Story {
       const highlights = comments.flatMap(comment => comment.match(/^highlight:(.*)/)?.[1].split(",") ?? [])
         .map(name => name.trim()).filter(Boolean);
       const isSetup = comments.includes("setup");
-      const functionName = comments.find(comment => comment.startsWith("code:"))?.slice("code:".length).trim() ?? "";
+      const functionName = paragraphs.join(" ").match(/`([A-Z]\w*\.\w+)`/)?.[1] ?? "";
       this.steps.push({ story: this, heading, paragraphs, before, commands, highlights, functionName, isSetup });
       paths.push([...before, ...commands]);
       [paragraphs, comments] = [[], []];
@@ -87,23 +87,21 @@ export class Story {
   }
 
   /**
-   * Returns the step that best shows a function, or -1 if none executes it.
+   * Returns the step that best shows a function, or -1 if none executes it. A step that sets the scene comes last.
    * @param {string} wanted The function's name or location.
    * @returns {number}
    */
   stepExecuting(wanted) {
-    const records = (/** @type {string} */ path, /** @type {string} */ type) => (this.recording?.get(path) ?? "")
-      .split("\n").filter(line => line.startsWith(`{"is":"${type}"`)).map(line => JSON.parse(line));
-    /** @type {Source | undefined} */
-    const source = records("", "source")[0];
-    if (!source) return -1;
-    /** @type {number[]} A step that names the function is best, and one that only sets the scene is worst. */
-    const ranks = this.steps.map(({ before, commands, functionName, isSetup }) => {
-      const match = commands.map((_, place) => [...before, ...commands.slice(0, place + 1)].join(";"))
-        .flatMap(path => records(path, "executed"))
-        .flatMap(({ paths }) => paths).map(index => source.functions[source.paths[index].function])
-        .find(subject => isFunctionNamed(subject, wanted));
-      return !match ? 0 : match.name === functionName ? 3 : isSetup ? 1 : 2;
+    const ranks = this.steps.map(step => {
+      const run = new Run(this.recording?.get(""));
+      const commands = [...step.before, ...step.commands];
+      let first = 0;
+      for (const place of commands.keys()) {
+        run.add(this.recording?.get(commands.slice(0, place + 1).join(";")) ?? "");
+        if (place < step.before.length) first = run.events.length;
+      }
+      const fit = fitOf(run, first, step, wanted);
+      return step.isSetup ? Math.sign(fit) : fit;
     });
     return Math.max(...ranks) > 0 ? ranks.indexOf(Math.max(...ranks)) : -1;
   }
