@@ -156,6 +156,8 @@
  * @property {number} lastIndex
  * @property {(index: number) => Entry | undefined} entry
  * @property {(index: number) => number | undefined} termAt
+ * @property {() => Server} copy
+ * @property {(line: Line) => void} change
  * @property {[name: string, matchIndex: number, nextIndex: number][]} followers
  * @property {string[][]} [voters] The groups of voters in its configuration, if it has one.
  * @property {string[]} [learners]

@@ -160,4 +160,17 @@ struct CodePaneTests {
     let trapSteps = "expect(text('.functions').startsWith('The code did not return'), true, text('.functions'));"
     #expect(try run(trapSteps, lines[..<lastExecutedRecord], link: "#event=9999") == "passed")
   }
+
+  @Test("a message that a test injected has its values too")
+  func injectedMessage() throws {
+    let recording = try #require(scenario("1-split-vote", warning: nil).recording)
+    let injected = """
+      {"is":"receive","by":"S1","from":"S2","term":5,"text":"RequestVote","kind":"RequestVote",\
+      "fields":{"lastLogTerm":3,"lastLogIndex":2}}
+      """
+    let lines = recording.lines.filter { $0.hasPrefix("{") } + [injected[...]]
+    let steps = "expect(text('.values').includes('request.term 5request.last 3.2'), true, text('.values'));"
+    let browser = try #require(Browser.installed)
+    #expect(try browser.run(steps, .run(lines.joined(separator: "\n")), link: "#event=9999") == "passed")
+  }
 }

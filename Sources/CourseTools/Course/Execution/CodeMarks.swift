@@ -1,7 +1,7 @@
 /// Whether each token of a function ran, as far as the coverage counters can tell.
 ///
 /// The compiler gives a counter to some blocks, and derives all other counts from those. It overlooks some branches,
-/// so a derived count can be wrong. Each rule below withdraws the marks that depend on one such branch.
+/// so a derived count can be wrong. Each rule below invalidates the marks that depend on one such branch.
 /// `CodeMarkTests` compares the result with the true paths.
 struct CodeMarks {
   enum Mark { case ran, skipped, unknown }
@@ -27,12 +27,12 @@ struct CodeMarks {
       switch tokens[statement.keyword] {
       case "if", "while", "guard": checkConditions(of: statement)
       case "switch": checkLabels(of: statement)
-      case "catch": if mark(of: statement) != .ran { doubt(flow.filter(of: statement)) }
+      case "catch": if mark(of: statement) != .ran { markUnknown(flow.filter(of: statement)) }
       case "func": set(statement.keyword..<statement.block.lowerBound, to: mark(of: statement))
       default: break
       }
     }
-    for chain in flow.optionalChains { weaken(chain) }
+    for chain in flow.optionalChains { markUnknownIfRan(chain) }
   }
 
   /// Returns the runs of consecutive tokens that have a mark.
@@ -45,17 +45,17 @@ struct CodeMarks {
     let (filter, hasPattern) = (flow.filter(of: loop), tokens[loop.keyword + 1] == "case")
     guard mark(of: loop) != .skipped else { return set(filter, to: .skipped) }
     guard hasPattern || !filter.isEmpty else { return }
-    if hasPattern { weaken(filter) }
-    if hasTernary(filter) { doubt(filter) }
-    if derived(in: loop.block.dropFirst()).contains(where: changesCount) { doubtCode(after: loop) }
+    if hasPattern { markUnknownIfRan(filter) }
+    if hasTernary(filter) { markUnknown(filter) }
+    if derived(in: loop.block.dropFirst()).contains(where: changesCount) { markUnknown(after: loop) }
     marks[loop.block.lowerBound] = .unknown
-    weaken(loop.block.dropFirst())
+    markUnknownIfRan(loop.block.dropFirst())
   }
 
   /// What follows a `repeat` loop is miscounted if the loop ends early.
   private mutating func checkRepeat(_ loop: Statement) {
     if mark(of: loop) != .skipped, loop.block.contains(where: changesCount) {
-      doubtCode(after: loop)
+      markUnknown(after: loop)
     }
   }
 
@@ -64,12 +64,12 @@ struct CodeMarks {
     if tokens[statement.keyword - 1] == "else" { checkAlternative(statement) }
     let isGuard = tokens[statement.keyword] == "guard"
     let conditions = statement.keyword + 1..<statement.block.lowerBound - (isGuard ? 1 : 0)
-    if tokens[statement.keyword] == "while", hasTernary(conditions) { doubt(conditions) }
+    if tokens[statement.keyword] == "while", hasTernary(conditions) { markUnknown(conditions) }
     guard let comma = statement.header.first(where: { tokens[$0] == "," }) else { return }
     let rest = conditions.suffix(from: comma + 1)
     guard marks[conditions.lowerBound] != .skipped else { return set(rest, to: .skipped) }
     let hasHeld = isGuard ? mark(of: statement) == .skipped || hasPassed(statement) : mark(of: statement) == .ran
-    if !hasHeld || hasTernary(rest) { weaken(rest) }
+    if !hasHeld || hasTernary(rest) { markUnknownIfRan(rest) }
   }
 
   /// The pattern of an `else if` has the count of the first `if`. Only the branches from there on tell if it ran.
@@ -82,7 +82,7 @@ struct CodeMarks {
     if branches.allSatisfy({ $0 == .skipped }) {
       set(header, to: .skipped)
     } else if !branches.contains(.ran) || hasTernary(header) {
-      weaken(header)
+      markUnknownIfRan(header)
     }
   }
 
@@ -97,8 +97,8 @@ struct CodeMarks {
         label.contains { tokens[$0] == "," }
         || tokens[statement.block.lowerBound..<start].contains { $0 == "fallthrough" }
       let isPassed = labels[(place + 1)...].contains { marks[$0[0]] != .skipped }
-      if hasBypass { weaken(clause) }
-      if isPassed && marks[label[0]] == .skipped || hasTernary(clause) { doubt(clause) }
+      if hasBypass { markUnknownIfRan(clause) }
+      if isPassed && marks[label[0]] == .skipped || hasTernary(clause) { markUnknown(clause) }
     }
   }
 
@@ -137,19 +137,19 @@ struct CodeMarks {
 
   private mutating func set(_ range: Range<Int>, to mark: Mark) { for index in range { marks[index] = mark } }
 
-  /// Withdraws the marks of code whose counts may be too high.
-  private mutating func weaken(_ range: Range<Int>) {
+  /// Invalidates the marks of code whose counts may be too high.
+  private mutating func markUnknownIfRan(_ range: Range<Int>) {
     for index in derived(in: range) where marks[index] == .ran { marks[index] = .unknown }
   }
 
   /// The code after a loop includes the conditions of the `while` loops around it.
-  private mutating func doubtCode(after loop: Statement) {
-    doubt(loop.block.upperBound..<marks.count)
+  private mutating func markUnknown(after loop: Statement) {
+    markUnknown(loop.block.upperBound..<marks.count)
     for outer in flow.statements where tokens[outer.keyword] == "while" && outer.block.contains(loop.keyword) {
-      doubt(outer.keyword..<outer.block.lowerBound)
+      markUnknown(outer.keyword..<outer.block.lowerBound)
     }
   }
 
-  /// Withdraws the marks of code whose counts may be too high or too low.
-  private mutating func doubt(_ range: Range<Int>) { for index in derived(in: range) { marks[index] = .unknown } }
+  /// Invalidates the marks of code whose counts may be too high or too low.
+  private mutating func markUnknown(_ range: Range<Int>) { for index in derived(in: range) { marks[index] = .unknown } }
 }

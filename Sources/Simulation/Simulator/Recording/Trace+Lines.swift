@@ -86,8 +86,10 @@ extension Step.Event {
     var text: String { chart.text(for: .met(self, id)) }
     return switch self {
     case .boot: JSONLine("start", by: id)
-    case .message(_, let sender):
-      JSONLine("receive", by: id).with(messageNumbered: number) { $0.with("from", sender).with("text", text) }
+    case .message(let message, let sender):
+      JSONLine("receive", by: id).with(messageNumbered: number) {
+        $0.with("from", sender).with("term", message.term.number).with("text", text)
+      }
     case .request(_, let client):
       JSONLine("receive", by: id).with(messageNumbered: number) { $0.with("from", client).with("text", text) }
     case .timer(let timer): JSONLine("timeout", by: id).with("timer", timer.name)

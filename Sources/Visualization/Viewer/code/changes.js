@@ -1,10 +1,10 @@
 // What an event changed or refused, as far as the recording shows it.
 
-/** @import { Line, RunEvent, Server } from "../types.js" */
+/** @import { ClusterState, Line, RunEvent, Server } from "../types.js" */
 
 /**
  * @typedef {object} Change
- * @property {keyof clues} kind
+ * @property {keyof identifiers} kind
  * @property {string[]} parts The parts of the display that it concerns, named as in a scenario's highlights.
  * @property {string[]} words Words that the responsible code is likely to contain.
  * @property {boolean} isUpToLesson Whether that code is more likely the lesson's own than Raft's.
@@ -23,27 +23,27 @@ const following = ["previous", "matched", "lastIndex"];
  * The kinds of change, the most important first. Those of Raft itself have the words that identify their code. The
  * others are up to the lesson, and take their words from the event.
  */
-const clues = {
-  erasure: ["removeSubrange", "removeLast", "truncate"],
-  victory: counting,
-  abdication: ["stepDown", "becomeFollower", "newer", "checkQuorum"],
+const identifiers = {
+  truncation: ["removeSubrange", "removeLast", "truncate"],
+  elected: counting,
+  stepDown: ["stepDown", "becomeFollower", "newer", "checkQuorum"],
   lessonState: [],
   snapshot: [],
   configuration: [],
   refusal: [],
   response: [],
-  commitment: committing,
+  leaderCommit: committing,
   candidacy: ["startElection"],
   vote: ["RequestVote", "candidate"],
   proposal: ["propose", "accepted"],
   entries: following,
   write: ["sync", "write"],
-  knownCommitment: following,
+  followerCommit: following,
   rejection: ["RequestVote", "AppendEntries"],
   acknowledgment: committing,
-  retreat: ["nextIndex", "rejected"],
-  support: counting,
-  allegiance: ["role", "follower", "leader"],
+  backtracking: ["nextIndex", "rejected"],
+  voteReceived: counting,
+  newLeader: ["role", "follower", "leader"],
   start: ["boot", "recovering"],
   message: [],
   nothing: [],
@@ -53,16 +53,24 @@ const clues = {
  * @param {Change} change
  * @returns {number} Lower for a more important change.
  */
-export function importanceOf({ kind }) { return Object.keys(clues).indexOf(kind); }
+export function importanceOf({ kind }) { return Object.keys(identifiers).indexOf(kind); }
+
+/**
+ * @param {Run} run
+ * @param {number} number
+ * @returns {World} The state of all servers before an event.
+ */
+function worldBefore(run, number) { return number ? run.worldAfter(number - 1) : run.worlds[0].copy(); }
 
 /**
  * Returns the state of an event's server before and after the event, or nothing if it is a client's event.
  * @param {Run} run
  * @param {RunEvent} event
+ * @param {ClusterState} [world] The state before the event.
  * @returns {[before: Server, after: Server] | []}
  */
-export function statesAround(run, { number, by = "", lines }) {
-  const before = (number ? run.worldAfter(number - 1) : run.worlds[0]).servers.get(by);
+export function statesAround(run, { number, by = "", lines }, world = worldBefore(run, number)) {
+  const before = world.servers.get(by);
   if (!before) return [];
   const after = before.copy();
   for (const line of lines) if (line.by === by) after.change(line);
@@ -70,14 +78,31 @@ export function statesAround(run, { number, by = "", lines }) {
 }
 
 /**
+ * Returns the changes of several events, in one pass over the run.
+ * @param {Run} run
+ * @param {RunEvent[]} events In the order of the run.
+ * @returns {{ event: RunEvent, change: Change }[]}
+ */
+export function changesIn(run, events) {
+  if (!events.length) return [];
+  let next = events[0].number;
+  const world = worldBefore(run, next);
+  return events.flatMap(event => {
+    for (; next < event.number; next += 1) for (const line of run.events[next].lines) world.change(line);
+    return changesOf(run, event, world).map(change => ({ event, change }));
+  });
+}
+
+/**
  * @param {Run} run
  * @param {RunEvent} event
+ * @param {ClusterState} [world] The state before the event.
  * @returns {Change[]} At least one, the most important first.
  */
-export function changesOf(run, event) {
+export function changesOf(run, event, world) {
   const { by = "", lines: [cause, ...effects] } = event;
   const { groups, serverName } = run.presentation;
-  const [before, after] = statesAround(run, event);
+  const [before, after] = statesAround(run, event, world);
   const owners = [by, ...groups.filter(({ servers }) => servers.includes(by)).map(({ name }) => name)];
   const { kind: name = cause.timer, fields } = cause.message ?? cause;
   const subject = [name, fields?.command].flatMap(text => text?.match(/^\w+/) ?? []);
@@ -85,10 +110,10 @@ export function changesOf(run, event) {
   const changes = [];
   /** @type {AddChange} */
   const add = (kind, cells = [], parts = [], words = []) => {
-    const isUpToLesson = clues[kind].length === 0 || serverName !== null;
+    const isUpToLesson = identifiers[kind].length === 0 || serverName !== null;
     changes.push({
       kind, parts: [...owners.flatMap(owner => [owner, ...cells.map(cell => `${owner}:${cell}`)]), ...parts],
-      words: isUpToLesson ? [...words, ...subject] : clues[kind], isUpToLesson,
+      words: isUpToLesson ? [...words, ...subject] : identifiers[kind], isUpToLesson,
     });
   };
   if (cause.is === "start") {
@@ -109,12 +134,12 @@ export function changesOf(run, event) {
  * @param {AddChange} add
  */
 function addElectionChanges(before, after, add) {
-  if (after.role === "leader" && before.role !== "leader") add("victory");
-  if (before.role === "leader" && after.role !== "leader") add("abdication");
+  if (after.role === "leader" && before.role !== "leader") add("elected");
+  if (before.role === "leader" && after.role !== "leader") add("stepDown");
   if (after.role === "candidate" && after.term > before.term) add("candidacy");
-  if (after.role === "candidate" && after.votes.length > before.votes.length) add("support");
+  if (after.role === "candidate" && after.votes.length > before.votes.length) add("voteReceived");
   if (after.role === "follower" && after.vote && after.ballot !== before.ballot) add("vote");
-  if (after.role === "follower" && after.leader && after.leader !== before.leader) add("allegiance");
+  if (after.role === "follower" && after.leader && after.leader !== before.leader) add("newLeader");
 }
 
 /**
@@ -129,7 +154,7 @@ function addLogChanges(before, after, add) {
   const differing = between(after.base[0], Math.max(before.lastIndex, after.lastIndex))
     .filter(index => String(before.entry(index)) !== String(after.entry(index)));
   if (differing.length) {
-    add(differing[0] <= before.lastIndex ? "erasure" : isLeader ? "proposal" : "entries", differing);
+    add(differing[0] <= before.lastIndex ? "truncation" : isLeader ? "proposal" : "entries", differing);
     if (after.disk.written > before.disk.written) add("write", differing.map(index => `disk ${index}`));
   }
   if (after.base[0] > before.base[0]) add("snapshot", ["snapshot"], [], ["snapshot", "compact"]);
@@ -138,11 +163,11 @@ function addLogChanges(before, after, add) {
     add("configuration", [], quorums, ["joint"]);
   }
   const committed = between(before.commit, after.commit);
-  if (committed.length) add(isLeader ? "commitment" : "knownCommitment", ["commit", ...committed]);
+  if (committed.length) add(isLeader ? "leaderCommit" : "followerCommit", ["commit", ...committed]);
   for (const [name, match, next] of after.followers) {
     const [, formerMatch, formerNext] = before.followers.find(([other]) => other === name) ?? [name, match, next];
     if (match > formerMatch) add("acknowledgment", ["commit"], quorums);
-    else if (next < formerNext) add("retreat");
+    else if (next < formerNext) add("backtracking");
   }
 }
 

@@ -1,7 +1,7 @@
 // Which of a step's events the code pane opens at, and which of an event's functions it shows first.
 
 import { isPartNamed } from "../cluster/highlights.js";
-import { changesOf, importanceOf } from "./changes.js";
+import { changesIn, importanceOf } from "./changes.js";
 
 /** @import { CodePath, RunEvent, Source, SourceFunction } from "../types.js" */
 /** @import { Change } from "./changes.js" */
@@ -69,13 +69,13 @@ function focusAmong(run, first, highlights, wanted) {
  * @returns {Focus | undefined}
  */
 function focusOf(run, events, highlights) {
-  const all = events.flatMap(event => changesOf(run, event).map(change => ({ event, change })));
+  const all = changesIn(run, events);
   const candidates = highlights.map(name => all.filter(({ change }) => change.parts.some(isPartNamed.bind(null, name))))
     .find(found => found.length) ?? all;
   const best = Math.min(...candidates.map(({ change }) => importanceOf(change)));
   const equals = candidates.filter(({ change }) => importanceOf(change) === best);
   // Replies add up, so the last one leads to the state that the step describes.
-  return equals.at(["acknowledgment", "support", "response"].includes(equals[0]?.change.kind) ? -1 : 0);
+  return equals.at(["acknowledgment", "voteReceived", "response"].includes(equals[0]?.change.kind) ? -1 : 0);
 }
 
 /**

@@ -170,7 +170,7 @@ export class CodePane {
     // Scrolls only as far as is needed to show the line that decided.
     const line = first.querySelector(".line.failed")
       ?? [...first.querySelectorAll(".line.ran")].filter(row => mentions(row.textContent ?? "", change)).at(-1);
-    if (change.kind === "erasure") line?.classList.add("erasing");
+    if (change.kind === "truncation") line?.classList.add("truncating");
     functions.scrollTop = 0;
     const { bottom = 0, height = 0 } = line?.getBoundingClientRect() ?? {};
     functions.scrollTop = bottom + 1.5 * height - functions.getBoundingClientRect().bottom;

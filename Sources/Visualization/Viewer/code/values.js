@@ -98,7 +98,8 @@ function messageValues(run, { message, ...line }) {
     // A recording has only the number of entries. They are in the sender's log.
     const sender = message && run.worldAfter(message.sentIn).servers.get(message.by);
     const { prevLogIndex = 0, entries: count = 0 } = fields;
-    entries[1] = sender ? entryList(sender, prevLogIndex + 1, prevLogIndex + count) : `(${count})`;
+    entries[1] = sender ? entryList(sender, prevLogIndex + 1, prevLogIndex + count)
+      : count ? `(${count} not recorded)` : "[]";
   }
   // Each layer of a service has its own name for a client's request.
   const isOfClient = `${message?.by ?? line.from}${line.by}`.includes("C");
