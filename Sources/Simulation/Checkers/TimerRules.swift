@@ -137,17 +137,17 @@ struct TimerRules: Sendable {
 
   /// Checks that the stickiness timer restarts if and only if the message is from the current leader.
   private func checkStickiness(
-    _ step: Step, after name: String, from sender: ServerID, isLeader: Bool
+    _ step: Step, after name: @autoclosure () -> String, from sender: ServerID, isLeader: Bool
   ) throws(Violation) {
     let id = step.server
     try conventions.require(
       step.arms(.stickiness) || !isLeader || step.after?.configuration == nil, .convention(.stickiness),
-      "Expected \(id) to restart its stickiness timer on \(name) from its leader \(sender), but it did not.")
+      "Expected \(id) to restart its stickiness timer on \(name()) from its leader \(sender), but it did not.")
     try conventions.require(
       isLeader || !step.arms(.stickiness), .convention(.stickiness),
       """
-      \(id) received \(name) from \(describeSender(sender, in: step)). Expected it to leave its stickiness timer \
-      alone, but it armed the timer.
+      \(id) received \(name()) from \(describeSender(sender, in: step)). Expected it to leave its stickiness \
+      timer alone, but it armed the timer.
       """)
   }
 

@@ -4,28 +4,92 @@ import Vocabulary
 /// The error thrown when a run violates a property.
 public struct Violation: Error, Hashable {
   /// The violated property.
-  public let property: Property
-  /// What the failed check means.
-  public package(set) var category: Check.Category
+  public var property: Property { details.property }
   /// The expected and the actual behavior, in a sentence or two.
-  public let explanation: String
+  public var explanation: String { details.explanation }
   /// What to examine, if the failed check knows more than its explanation says.
-  public let advice: String?
+  public var advice: String? { details.advice }
   /// A text diagram of the violation, if any.
-  public let drawing: String?
-  /// The calls that show that a history is not linearizable.
-  package var calls: [TimelineCall] = []
+  public var drawing: String? { details.drawing }
+
+  /// What the failed check means.
+  public package(set) var category: Check.Category {
+    get { details.category }
+    set { details.category = newValue }
+  }
+
   /// The time of the offending event, or nil if no single event caused the violation.
-  public package(set) var moment: Instant?
+  public package(set) var moment: Instant? {
+    get { details.moment }
+    set { details.moment = newValue }
+  }
+
+  /// The calls that show that a history is not linearizable.
+  package var calls: [TimelineCall] {
+    get { details.calls }
+    set { details.calls = newValue }
+  }
+
   /// The earlier event that the offending one conflicts with, if the rule is about two events.
-  var conflict: ConflictingEvent?
+  var conflict: ConflictingEvent? {
+    get { details.conflict }
+    set { details.conflict = newValue }
+  }
+
   /// The client that got a wrong result.
-  package var client: ClientID?
-  package var site: CheckSite
+  package var client: ClientID? {
+    get { details.client }
+    set { details.client = newValue }
+  }
+
+  /// Where the check failed.
+  package var site: CheckSite {
+    get { details.site }
+    set { details.site = newValue }
+  }
+
   /// What the check covers, if the title of its test does not describe it.
-  package var checkTitle: String?
+  package var checkTitle: String? {
+    get { details.checkTitle }
+    set { details.checkTitle = newValue }
+  }
+
   /// The first input that the test wrote itself before the violation, if there was any.
-  package var scriptedInput: String?
+  package var scriptedInput: String? {
+    get { details.scriptedInput }
+    set { details.scriptedInput = newValue }
+  }
+
+  /// The fields are on the heap. Otherwise, every `try` in the checkers would compile to code that moves all of them.
+  private indirect enum Box: Hashable {
+    case details(Details)
+  }
+
+  private struct Details: Hashable {
+    let property: Property
+    var category: Check.Category
+    let explanation: String
+    let advice: String?
+    let drawing: String?
+    var moment: Instant?
+    var site: CheckSite
+    var calls: [TimelineCall] = []
+    var conflict: ConflictingEvent?
+    var client: ClientID?
+    var checkTitle: String?
+    var scriptedInput: String?
+  }
+
+  private var box: Box
+
+  private var details: Details {
+    get {
+      switch box {
+      case .details(let details): details
+      }
+    }
+    set { box = .details(newValue) }
+  }
 
   /// Creates a violation whose category is inferred from the property.
   public init(
@@ -38,17 +102,15 @@ public struct Violation: Error, Hashable {
   }
 
   /// Creates a violation.
+  @inline(never)
   public init(
     _ check: Check, _ explanation: String, advice: String? = nil, drawing: String? = nil, at moment: Instant? = nil,
     file: StaticString = #filePath, line: Int = #line
   ) {
-    property = check.property
-    category = check.category
-    self.explanation = explanation
-    self.advice = advice
-    self.drawing = drawing
-    self.moment = moment
-    site = CheckSite(file: file, line: line)
+    box = .details(
+      Details(
+        property: check.property, category: check.category, explanation: explanation, advice: advice, drawing: drawing,
+        moment: moment, site: CheckSite(file: file, line: line)))
   }
 
   /// The check that failed.

@@ -1,11 +1,11 @@
 import Vocabulary
 
-/// A scheduled event in a simulation.
+/// A scheduled event in a simulation. The large cases are indirect, which makes an event cheap to move.
 enum Event: Hashable, Sendable {
   /// A message arrives.
-  case arrival(Envelope)
+  indirect case arrival(Envelope)
   /// A client request or a server response arrives.
-  case clientArrival(ClientEnvelope)
+  indirect case clientArrival(ClientEnvelope)
   /// The timer in this slot may have expired.
   case timer(Int, of: ServerID)
   /// A client's retry timer may have expired.
@@ -15,7 +15,7 @@ enum Event: Hashable, Sendable {
   /// A state machine finishes its current task.
   case work(of: ServerID)
   /// A state machine has taken a snapshot.
-  case snapshot(through: Index, [UInt8], of: ServerID)
+  indirect case snapshot(through: Index, [UInt8], of: ServerID)
 }
 
 extension Event {
@@ -32,7 +32,7 @@ extension Event {
 
 /// A priority queue of scheduled events. Events with the same time are processed in the order they were scheduled.
 ///
-/// The binary heap contains only small keys. The events themselves are large, so they stay in fixed slots.
+/// The binary heap contains only small keys. The events stay in fixed slots.
 struct EventQueue: Hashable, Sendable {
   private struct Key: Hashable, Sendable {
     let time: Instant
@@ -72,9 +72,7 @@ struct EventQueue: Hashable, Sendable {
     let last = heap.removeLast()
     if !heap.isEmpty { siftDown(last) }
     freeSlots.append(slot)
-    let event = slots[slot]
-    slots[slot] = nil
-    return event
+    return slots[slot].take()
   }
 
   /// The messages in flight between servers, in the order they were sent.

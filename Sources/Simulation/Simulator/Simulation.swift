@@ -145,68 +145,62 @@ public struct Simulation<Server: RaftServer>: Sendable {
   }
 
   /// Performs the effects of an event and returns the resulting step.
+  ///
+  /// A debug build does not specialize this function, and would set up a copy of the server on every call if any branch
+  /// needed one. So all rare work is in other functions.
   @inlinable
   mutating func completeStep(_ event: Step.Event, at id: ServerID, requested: [Effect]) -> Step {
     world.endHandler()
+    let (after, failure) = servers[id.position]?.observe() ?? (nil, nil)
     let before = views[id.position]
-    let after = view(of: id)
     views[id.position] = after
     if let after, !after.hasSameRole(as: before) { world.recordChange(of: id, to: after) }
-    if world.isRecorded, let after {
-      world.record(after, entries: servers[id.position]?.persistent.entries ?? [], details: details(of: id), of: id)
-    }
+    if world.isRecorded { recordState(of: id) }
 
-    if Server.holdsStateMachine, world.isTraced { observeReplica(of: id, after: event, requested) }
-    let performed: Int
+    if world.isTraced, Server.holdsStateMachine { observeReplica(of: id, after: event, requested) }
+    var effects = requested
     switch world.perform(requested, of: id, after: event) {
-    case .performed(let count): performed = count
+    case .performed(let count): if count < requested.count { effects.removeLast(requested.count - count) }
     case .crashed(let count):
-      performed = count
+      effects.removeLast(requested.count - count)
       takeDown(id, unperformed: requested.count - count)
     }
     if world.isRecorded { recordMarks(of: id) }
-    if world.groupSchedule != nil { world.recordDurable(servers[id.position]?.status, of: id) }
-    let effects = performed == requested.count ? requested : Array(requested.prefix(performed))
-    if Server.holdsStateMachine, effects.contains(where: { $0.requestsSnapshot }) { returnSnapshot(to: id) }
-    if Server.holdsStateMachine, let failure = servers[id.position]?.stateMachineFailure, !world.isWaiting(id) {
-      return stop(id, because: failure, after: event, before: before, effects: effects)
+    if world.groupSchedule != nil { recordDurableStatus(of: id) }
+    if effects.contains(where: { $0.requestsSnapshot }), Server.holdsStateMachine { returnSnapshot(to: id) }
+    if let failure, world.isUp(id), !world.isWaiting(id) {
+      world.note("\(id) stops: \(failure)")
+      takeDown(id, unperformed: 0)
+      return Step(
+        time: world.now, server: id, event: event, before: before, after: nil, effects: effects, failure: failure)
     }
     return Step(
       time: world.now, server: id, event: event, before: before, after: views[id.position], effects: effects)
   }
 
-  @usableFromInline
+  @usableFromInline @inline(never)
+  mutating func recordState(of id: ServerID) {
+    guard let view = views[id.position] else { return }
+    world.record(view, entries: persistentState(of: id)?.entries ?? [], details: details(of: id), of: id)
+  }
+
+  @usableFromInline @inline(never)
+  mutating func recordDurableStatus(of id: ServerID) { world.recordDurable(servers[id.position]?.status, of: id) }
+
+  @usableFromInline @inline(never)
   mutating func observeReplica(of id: ServerID, after event: Step.Event, _ effects: [Effect]) {
     let server = servers[id.position]
     world.trace?.observe(effects, of: id, after: event) { server?.stateMachineSnapshot?.data }
   }
 
-  @usableFromInline
+  @usableFromInline @inline(never)
   mutating func recordMarks(of id: ServerID) {
     guard let server = servers[id.position], let current = marks?(server, id, world) else { return }
     world.trace?.recording?.add(current, of: id)
   }
 
-  /// Stops a server whose state machine has failed, and returns its last step.
-  @usableFromInline
-  mutating func stop(
-    _ id: ServerID, because failure: String, after event: Step.Event, before: ServerView?, effects: [Effect]
-  ) -> Step {
-    world.note("\(id) stops: \(failure)")
-    takeDown(id, unperformed: 0)
-    var step = Step(time: world.now, server: id, event: event, before: before, after: nil, effects: effects)
-    step.failure = failure
-    return step
-  }
-
-  @inlinable
-  func view(of id: ServerID) -> ServerView? {
-    guard let server = servers[id.position] else { return nil }
-    return ServerView(of: server)
-  }
-
   /// Takes a snapshot of a server's own state machine and schedules its delivery to the server.
-  @usableFromInline
+  @usableFromInline @inline(never)
   mutating func returnSnapshot(to id: ServerID) {
     guard let (last, data) = servers[id.position]?.stateMachineSnapshot else { return }
     world.returnSnapshot(data, through: last, to: id)
@@ -237,13 +231,22 @@ public struct Simulation<Server: RaftServer>: Sendable {
     return Step(time: world.now, server: id, event: .crash, before: before, after: nil, effects: [])
   }
 
-  @inlinable
+  @usableFromInline @inline(never)
   mutating func takeDown(_ id: ServerID, unperformed: Int) {
     if let server = servers[id.position] {
       world.crash(id, keeping: Server.writesToDisk ? PersistentState() : server.persistent, unperformed: unperformed)
     }
     servers[id.position] = nil
     views[id.position] = nil
+  }
+}
+
+extension RaftServer {
+  /// Returns the server's observable state, and the failure of its state machine. The method is mutating only because
+  /// that lets it run on an array's element without copying it.
+  @inlinable
+  mutating func observe() -> (view: ServerView?, failure: String?) {
+    (ServerView(of: self), Self.holdsStateMachine ? stateMachineFailure : nil)
   }
 }
 
@@ -278,7 +281,7 @@ extension Simulation {
 
 /// Log compaction.
 extension Simulation {
-  @usableFromInline
+  @usableFromInline @inline(never)
   mutating func compact(_ id: ServerID, through index: Index, _ data: [UInt8]) -> [Effect] {
     guard Server.compactsLog, let (answer, effects) = servers[id.position]?.compact(through: index, data) else {
       return []

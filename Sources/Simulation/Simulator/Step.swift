@@ -1,7 +1,9 @@
 import Vocabulary
 
 /// The record of one event: the server that handled it, the server's state before and after, and its effects.
-public struct Step: Sendable {
+///
+/// It is an immutable class, because a struct of this size would be copied at every layer that it passes through.
+public final class Step: Sendable {
   /// An event at a server.
   public enum Event: Hashable, Sendable {
     /// The server starts, for the first time or after a crash.
@@ -43,16 +45,20 @@ public struct Step: Sendable {
   /// Whether `after` differs from `before`. Many rules skip their checks if it does not.
   public let isChange: Bool
   /// The failure of its state machine that stopped the server after this event, if any.
-  public internal(set) var failure: String?
+  public let failure: String?
 
   @usableFromInline
-  init(time: Instant, server: ServerID, event: Event, before: ServerView?, after: ServerView?, effects: [Effect]) {
+  init(
+    time: Instant, server: ServerID, event: Event, before: ServerView?, after: ServerView?, effects: [Effect],
+    failure: String? = nil
+  ) {
     self.time = time
     self.server = server
     self.event = event
     self.before = before
     self.after = after
     self.effects = effects
+    self.failure = failure
     isChange = after != before
   }
 

@@ -69,6 +69,6 @@ extension Simulation {
     world.machines[node.id.position] = machine
     world.queue = EventQueue()
     servers[node.id.position] = node.server
-    views[node.id.position] = view(of: node.id)
+    views[node.id.position] = node.server.map { ServerView(of: $0) }
   }
 }
