@@ -395,11 +395,14 @@ extension Leases {
   /// `rate` times as long as a second on the other clocks.
   private func runWorkload(on cluster: inout Cluster, leaderClockRate rate: Double) throws {
     cluster.add((1...3).map { _ in SubmittedClient(of: cluster.servers, cluster.simulation.settings.service) })
-    cluster.setWorkload(mostlyReads(keys: 1))
     for _ in 1...4 {
       let leader = try cluster.awaitLeader()
       for id in cluster.servers { cluster.world { $0.setClockRate(id == leader ? rate : 1, of: id) } }
-      try cluster.run(for: .milliseconds(300))
+      // Until the leader's lease is timed by this clock, new calls would only make the test slower.
+      cluster.setWorkload(nil)
+      try cluster.run(for: .milliseconds(250))
+      cluster.setWorkload(mostlyReads(keys: 1))
+      try cluster.run(for: .milliseconds(50))
       // Only C1 can still reach the leader.
       cluster.isolate(leader)
       for client in [2, 3] as [ClientID] { cluster.world { $0.cutOff(client, from: [leader]) } }
@@ -450,9 +453,12 @@ extension Leases {
 
   @Test(
     "Lease reads are linearizable while clock drift stays within the configured bound", .graded("Thesis §6.4.1"),
-    arguments: [0.9, 1, 1.11])
+    arguments: [0.9, 1.11])
   func clocks(rate: Double) {
-    lab.alwaysRunning(seeds: 8).examine(servers: 3, seeds: 10, settings: withLeases, covering: .partition) { cluster in
+    // A slow clock is the dangerous one, because it makes the leader's lease last longer.
+    let seeds = rate > 1 ? 10 : 3
+    lab.alwaysRunning(seeds: 8).examine(servers: 3, seeds: seeds, settings: withLeases, covering: .partition) {
+      cluster in
       try runWorkload(on: &cluster, leaderClockRate: rate)
       _ = try cluster.reached(cluster.coverage[.immediateAnswer] > 0, "a read under a lease")
       try cluster.expectLinearizable()

@@ -90,6 +90,7 @@ struct Safety {
 
   @Test("A waiting read is not released by a new term, or by the replies to an earlier read", .graded("Thesis §6.4"))
   func overlappingReads() {
+    scenarios.lab.examine(servers: 3, link: .fifo) { try readWithSameNumber(in: &$0) }
     examineWithLeader(servers: 3) { cluster in
       // Every 2 ms during read 1, try each disturbance. `checkSafetyOnCopy` runs it on a copy, where the auditors check
       // it.
@@ -107,6 +108,24 @@ struct Safety {
         }
       }
     }
+  }
+
+  /// Delays a follower's read index until a write has completed and another client's read has the same number.
+  private func readWithSameNumber(in cluster: inout Cluster) throws {
+    let leader = try cluster.writeOldValueAndAwaitLeader()
+    let follower = ServerID(leader.number % 3 + 1)
+    try cluster.run(for: .milliseconds(100))
+    try cluster.sendRead(number: 1, at: follower)
+    guard try cluster.run(until: { !$0.inFlight(.readIndexReply).isEmpty }, within: .milliseconds(100)) else { return }
+    let reply = try cluster.intercept(.readIndexReply, from: leader, to: follower)
+
+    cluster.isolate(follower)
+    try cluster.write("new")
+    try cluster.send(
+      Request(number: 1, .command(get, in: .zero), consistency: .linearizable), from: ClientID(8), to: follower)
+    try cluster.deliver(reply)
+    try cluster.run(for: .milliseconds(10))
+    try cluster.expectLinearizable()
   }
 
   /// Delays the messages of read 1, commits an entry without S2, starts more reads, and delivers those messages twice.
