@@ -81,7 +81,7 @@ struct ReplayCommand: Command {
   }
 
   private func simulateShortest(_ run: Run?, with runner: SuiteRunner) throws -> (replay: Replay, page: RunPage?) {
-    let original = try simulate(run, with: runner, shrinks: false)
+    let original = try simulate(run ?? chooseRun(with: runner), with: runner, shrinks: false)
     // The trap may have come during a search for harm, whose runs only a post-mortem traces.
     if original.replay.hasTrapped {
       return try simulate(original.replay.run, with: runner, shrinks: false, isPostMortem: true)
@@ -90,6 +90,13 @@ struct ReplayCommand: Command {
     // A shorter run may make the code trap, which must not hide the failure that the user asked for.
     let shrunk = try simulate(original.replay.run, with: runner, shrinks: true)
     return shrunk.replay.shrinking == nil ? original : shrunk
+  }
+
+  /// Returns the test's failing run, or else its last one. Tracing all runs to find it would take ten times as long.
+  private func chooseRun(with runner: SuiteRunner) throws -> Run? {
+    guard let result = try runner.runProcess(SuiteRunner.RunRequest(only: test)).results.first else { return nil }
+    guard result.termination == nil, let failure = result.shownFailure else { return result.lastRun }
+    return failure.run
   }
 
   private func simulate(_ run: Run?, with runner: SuiteRunner, shrinks: Bool, isPostMortem: Bool = false) throws -> (
@@ -111,7 +118,6 @@ struct ReplayCommand: Command {
     if result.termination == nil, let failure = result.shownFailure,
       let number = result.failures.firstIndex(of: failure)
     {
-      if run == nil, let failed = failure.run { return try simulate(failed, with: runner, shrinks: shrinks) }
       trace = try failure.run == nil ? runner.emptyTrace() : trace.appendingPathExtension("\(number)")
       result.lastRun = failure.run
     }
