@@ -1,7 +1,7 @@
 import Console
 import Foundation
 
-/// Reports the progress of a build whose output goes to a log file.
+/// Reports the current step of a build, and the elapsed time.
 ///
 /// A terminal gets one line that is updated in place. A file or pipe gets a new line every few seconds.
 package struct BuildProgress {
@@ -10,16 +10,22 @@ package struct BuildProgress {
   /// How much of the end of the log is searched for the current step, in bytes.
   private static let tailSize: UInt64 = 4096
 
-  private let log: URL
+  /// Returns the current step, or nil if it has not changed.
+  private let currentStep: () -> String?
   private let terminal: Terminal
   private let start: ContinuousClock.Instant
   private var step = "Planning the build"
   private var shown = (step: "", seconds: 0)
 
-  package init(log: URL, on terminal: Terminal, start: ContinuousClock.Instant = .now) {
-    self.log = log
+  package init(on terminal: Terminal, start: ContinuousClock.Instant = .now, currentStep: @escaping () -> String?) {
+    self.currentStep = currentStep
     self.terminal = terminal
     self.start = start
+  }
+
+  /// Follows a build whose output goes to a log file.
+  package init(log: URL, on terminal: Terminal, start: ContinuousClock.Instant = .now) {
+    self.init(on: terminal, start: start) { Self.lastStep(in: log) }
   }
 
   /// Runs a child that writes to the log, and reports its progress until it ends.
@@ -32,10 +38,10 @@ package struct BuildProgress {
   }
 
   /// Shows the current step and the elapsed time, if it is time to.
-  mutating func update(at now: ContinuousClock.Instant = .now) {
+  package mutating func update(at now: ContinuousClock.Instant = .now) {
     let seconds = Int((now - start).components.seconds)
     guard seconds - shown.seconds >= (terminal.showsProgress ? 1 : Self.lineInterval) else { return }
-    step = lastStep() ?? step
+    step = currentStep() ?? step
     guard terminal.showsProgress || step != shown.step else { return }
     shown = (step, seconds)
     let line = "  \(seconds) s  \(step)"
@@ -43,7 +49,7 @@ package struct BuildProgress {
   }
 
   /// The last line of the log that names a step, such as `[12/40] Compiling Simulator World.swift`.
-  private func lastStep() -> String? {
+  private static func lastStep(in log: URL) -> String? {
     guard let file = try? FileHandle(forReadingFrom: log) else { return nil }
     defer { try? file.close() }
     let size = (try? file.seekToEnd()) ?? 0

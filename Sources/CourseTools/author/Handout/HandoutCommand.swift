@@ -23,6 +23,7 @@ struct HandoutCommand: Equatable {
   var format = OutputFormat.text
 
   func run(in context: Context) throws -> Bool {
+    if format == .text { context.terminal.printStatus("Preparing the files, and checking them for solutions …") }
     if isUpdate {
       let update = try update(from: context.checkout)
       try context.show(format, text: update.text, document: update)

@@ -13,6 +13,7 @@ final class Batch: Sendable {
     var skipped: [String] = []
     var hasFailed = false
     var startTime = ContinuousClock.now
+    var lastGradeTime = ContinuousClock.now
   }
 
   let entries: [SubmissionList.Entry]
@@ -43,6 +44,8 @@ final class Batch: Sendable {
     state.withLock { $0.startTime = .now }
     defer { terminal.endProgress() }
     let earlier = Dictionary(reports.readAbridgedGrades().map { ($0.submission, $0) }) { _, last in last }
+    // A file or pipe gets only the line for each finished submission.
+    var progress = BuildProgress(on: terminal.showsProgress ? terminal : .silent) { self.remainingWork }
     try Parallel.forEach(Array(1...jobs)) { _ in
       do {
         while let (number, entry) = self.takeNext() {
@@ -65,6 +68,18 @@ final class Batch: Sendable {
         self.state.withLock { $0.hasFailed = true }
         throw error
       }
+    } whileWaiting: {
+      progress.update()
+    }
+  }
+
+  /// The number of remaining submissions, with an estimate of their time once one has been graded.
+  private var remainingWork: String {
+    state.withLock { state in
+      let remaining = entries.count - state.grades.count - state.skipped.count
+      guard state.newGradeCount > 0 else { return "\(remaining) remaining" }
+      let secondsPerGrade = (state.lastGradeTime - state.startTime) / .seconds(1) / Double(state.newGradeCount)
+      return "\(remaining) remaining, about \((secondsPerGrade * Double(remaining)).durationText)"
     }
   }
 
@@ -136,21 +151,17 @@ final class Batch: Sendable {
     }
   }
 
-  /// Prints a submission's result, and an estimate of the remaining time.
+  /// Prints a submission's result.
   private func record(_ grade: SubmissionGrade, _ number: Int, isNew: Bool) {
-    let (done, newGradeCount) = state.withLock { state in
+    let done = state.withLock { state in
       state.grades[number] = grade
       state.newGradeCount += isNew ? 1 : 0
-      return (state.grades.count, state.newGradeCount)
+      state.lastGradeTime = .now
+      return state.grades.count
     }
     terminal.endProgress()
     let line = GradeSummary(terminal: terminal).line(grade, number: done, of: entries.count)
     terminal.printStatus(isNew ? line : "\(line) (already graded)")
-    guard newGradeCount > 0, done < entries.count else { return }
-    let startTime = state.withLock(\.startTime)
-    let secondsPerGrade = (ContinuousClock.now - startTime) / .seconds(1) / Double(newGradeCount)
-    let remaining = secondsPerGrade * Double(entries.count - done)
-    terminal.progress("\(entries.count - done) remaining, about \(remaining.durationText)")
   }
 }
 

@@ -17,6 +17,7 @@ struct SubmissionGrader: Sendable {
       if let problem = submission.newerVersion?.tooNewMessage(of: "the submission") {
         return LabGrade(target, .withheld(problem), reference: references[target.lesson] ?? ReferenceResults())
       }
+      terminal.endProgress()
       terminal.printStatus("Grading \(target.title) …")
       var lab = try grade(target, of: submission, from: seedBase)
       lab.rubric = plan.rubric

@@ -34,10 +34,10 @@ struct Workspace: Sendable {
     // One judge runs the tests for all submissions, so it is worth optimizing.
     judge = try ModuleBuild(
       suites, of: package, environment: environment, configuration: .release, in: folder.subfolder("modules/judge"))
-    try judge.update(status: "Building the tests …", on: terminal, failure: Self.failure)
-    try shared.update(
-      includesPrograms: false, status: "Building the modules that all submissions share …", on: terminal,
-      failure: Self.failure)
+    // The judge's modules form a chain, and each compiles on one core, so the two builds run at once.
+    let jobs = try judge.jobs() + shared.jobs(includingPrograms: false)
+    if !jobs.isEmpty { terminal.printStatus("Building the tests, and the modules that all submissions share …") }
+    try ModuleBuild.run(jobs, on: terminal, failure: Self.failure)
   }
 
   private static func failure(_ errors: String) -> CommandError {
