@@ -64,7 +64,8 @@ let toolTests = ["CourseTestSupport", "TestTraits", "Course", "Console"]
     "Sources/Simulation": [
       library("Simulator", ["Vocabulary", "Bytes"], settings: Build.optimized),
       library("Linearizability", [], settings: Build.optimized(ifRunning: "KeyValue")),
-      library("Checkers", ["Linearizability", "Simulator", "Vocabulary"], settings: Build.optimized),
+      library("Properties", []),
+      library("Checkers", ["Linearizability", "Properties", "Simulator", "Vocabulary"], settings: Build.optimized),
       library("AuditRules", simulation, settings: Build.optimized(ifRunning: "Membership")),
       library("JournalRules", simulation + ["JournalProtocol"], settings: Build.optimized),
       library("ShardRules", simulation + ["ShardProtocol", "Bytes"], settings: Build.optimized),
@@ -94,7 +95,7 @@ let toolTests = ["CourseTestSupport", "TestTraits", "Course", "Console"]
       program("visits", ["Cluster"], embed: []),
     ],
     "Sources/CourseTools": [
-      library("Course", ["SuiteProtocol", "Console"]),
+      library("Course", ["SuiteProtocol", "Console"], settings: Build.unoptimized),
       library("CompilerDriver", tooling + ["Digest"]),
       library("KnownBugs", tooling),
       program("lab", tooling + ["Digest"], embed: []),
@@ -114,7 +115,7 @@ let toolTests = ["CourseTestSupport", "TestTraits", "Course", "Console"]
           "LessonPlaygrounds", "Playground", "TerminalPlayer", "ServerTable", "Linearizability",
         ], settings: Build.withPlaygrounds),
       program("quiz", simulation + tooling + ["LessonPlaygrounds", "Playground"]),
-      program("book", tooling + ["Checkers", "KnownBugs"], embed: ["help.txt", "hunt.js"], exclude: ["Assets"]),
+      program("book", tooling + ["Properties", "KnownBugs"], embed: ["help.txt", "hunt.js"], exclude: ["Assets"]),
     ],
     "Sources/Analysis": [
       program("bench", raftLessons + simulation + ["Linearizability", "Console"]),
@@ -266,7 +267,7 @@ let toolTests = ["CourseTestSupport", "TestTraits", "Course", "Console"]
 
 // The tools read and rewrite the next four declarations as text, so keep each on one line, in this form.
 
-/// The lab that editors and `swift test` use instead of the whole package. Set by `lab edit`.
+/// The lab that editors and `swift test` use instead of all ten. Set by `lab edit`.
 let editing: (lesson: Int, isOpen: Bool)? = nil
 
 /// The lessons to build from your files in `Labs/` instead of the solutions in `Sources/`, such as `[1, 2]`. The
@@ -287,6 +288,8 @@ struct Environment {
   let extraTargets = Self.words(in: "RAFTLABS_ALSO")
   let variant = Self.words(in: "RAFTLABS_VARIANT")
   let excludedFiles = Self.words(in: "RAFTLABS_EXCLUDE", separator: "\n")
+  /// Whether to declare every target. `RAFTLABS_TELL` needs them too, because the tools' tests write generated files.
+  let hasTools = ["RAFTLABS_TOOLS", "RAFTLABS_TELL"].contains { Context.environment[$0] == "1" }
   let isStrict = Context.environment["RAFTLABS_STRICT"] == "1"
 
   var isJudge: Bool { variant.contains("judge") }
@@ -316,7 +319,7 @@ let lessons = course.filter { handout?.labs.contains($0.number) ?? true }
 
 /// A build that selects its own lessons, as those of `lab` do, ignores `editing`.
 let edited = environment.ownLessons == nil && environment.suites == nil ? editing : nil
-/// The lessons whose suites are built, or nil to build the whole package.
+/// The lessons whose suites are built, or nil if none are selected.
 let suites = (environment.suites ?? edited.map { [$0.lesson] }).map(lookUp)
 /// The lessons to compile into the demo and the quiz. Limiting them lets `lab demo 1` build without later lessons.
 let playgrounds = environment.playgrounds.map(lookUp) ?? lessons
@@ -358,6 +361,11 @@ let searches = (suites ?? lessons).filter(\.hasSearch)
     return isUsed || !environment.extraTargets.isEmpty ? optimized : standard
   }
 
+  /// Settings for a large module that an optimized tool links, but spends no time in.
+  static var unoptimized: [SwiftSetting] {
+    standard + (environment.variant.contains("fast") ? [.unsafeFlags(["-Onone"])] : [])
+  }
+
   /// Counts how often each branch runs. `lab test` uses the counts to locate a bug.
   static var coverage: SwiftSetting { .unsafeFlags(["-profile-generate", "-profile-coverage-mapping"]) }
 
@@ -377,19 +385,22 @@ let searches = (suites ?? lessons).filter(\.hasSearch)
 
 // MARK: Package
 
-let all = selected(available(instrumented(course.flatMap(targets(of:)) + placed(targetsByFolder()))))
-let built = Set(all.map(\.name))
-
-let programs: [Product] = ["lab", "raft", "history"].filter(built.contains).map { .executable(name: $0, targets: [$0]) }
-let libraries: [Product] = [
+let programs = ["lab", "raft", "history"]
+let libraries = [
   ("RaftLessons", ["Vocabulary", "Bytes", "JournalProtocol", "ShardProtocol"] + lessons.map(\.name)),
   ("RaftSimulation", ["Vocabulary", "Simulator", "Checkers", "JournalRules", "ShardRules"]),
   ("Linearizability", ["Linearizability"]),
   ("RaftCluster", ["Vocabulary", "Cluster", "FileDisk", "RaftCluster"]),
   ("RaftTesting", ["RaftTesting"]),
-].compactMap { name, modules in built.isSuperset(of: modules) ? .library(name: name, targets: modules) : nil }
+]
 
-let package = Package(name: "RaftLabs", platforms: [.macOS(.v15)], products: programs + libraries, targets: all)
+let all = selected(available(instrumented(course.flatMap(targets(of:)) + placed(targetsByFolder()))))
+let built = Set(all.map(\.name))
+let products: [Product] =
+  programs.filter(built.contains).map { .executable(name: $0, targets: [$0]) }
+  + libraries.filter { built.isSuperset(of: $1) }.map { .library(name: $0, targets: $1) }
+
+let package = Package(name: "RaftLabs", platforms: [.macOS(.v15)], products: products, targets: all)
 
 /// Returns the targets of all folders, with their full paths.
 func placed(_ folders: [String: [Target]]) -> [Target] {
@@ -420,12 +431,21 @@ func placed(_ folders: [String: [Target]]) -> [Target] {
   return targets.filter { needed(by: [$0.name], in: targets).isSubset(of: present) }
 }
 
-/// Keeps only what the selected suites and the extra targets need, if any suites are selected.
+/// Keeps only the requested targets and their dependencies, because `swift test` builds every target that is declared.
 @MainActor func selected(_ targets: [Target]) -> [Target] {
-  guard let suites = environment.isScenarioCode ? [] : suites else { return targets }
-  let roots = environment.variant.contains("search") ? ["Search"] : suites.map { "\($0.name)Lab" }
-  let tools = environment.isScenarioCode ? ["ScenarioTests"] : edited == nil ? [] : ["lab"]
-  let names = needed(by: roots + environment.extraTargets + tools, in: targets)
+  let roots =
+    if environment.isScenarioCode {
+      ["ScenarioTests"]
+    } else if environment.variant.contains("search") {
+      ["Search"]
+    } else if let suites {
+      suites.map { "\($0.name)Lab" } + (edited == nil ? [] : ["lab"])
+    } else if environment.hasTools {
+      targets.map(\.name)
+    } else {
+      lessons.map { "\($0.name)Lab" } + programs + ["visits"] + libraries.flatMap { $1 }
+    }
+  let names = needed(by: roots + environment.extraTargets, in: targets)
   return targets.filter { names.contains($0.name) }
 }
 

@@ -53,10 +53,11 @@ need_browser() {
   return 1
 }
 
-# Runs `swift test`, fails if no test ran, and records what was skipped. Tests that other stages enable are not listed.
+# Runs `swift test` with the tools, fails if no test ran, and records what was skipped. Tests that other stages enable
+# are not listed.
 swift_test() {
   local log=$CI_WORK/tests.txt
-  if ! swift test "$@" 2>&1 | tee "$log" | grep -v '^◇'; then
+  if ! RAFTLABS_TOOLS=1 swift test "$@" 2>&1 | tee "$log" | grep -v '^◇'; then
     # The tests run in parallel, so thousands of passing ones can follow a failure.
     if grep -q '^✘' "$log"; then step "The tests that failed" && grep '^✘' "$log"; fi
     fail "swift test $*"

@@ -1,4 +1,4 @@
-"""Asks sourcekit-lsp for diagnostics and completions in lab 1. Run it through `.ci/run student`."""
+"""Asks sourcekit-lsp for diagnostics and completions in lab 1. Run it through `.ci/run labs`."""
 
 import itertools
 import json

@@ -3,7 +3,7 @@
 source .ci/common.sh
 
 command -v dpkg >/dev/null || { skip "a minimal PATH, which is derived from Debian's packages" && exit; }
-swift build --build-tests
+RAFTLABS_TOOLS=1 swift build --build-tests
 tests=$(swift build --show-bin-path)/RaftLabsPackageTests.xctest
 install_lab
 course=$PWD bin=$CI_WORK/bin home=$CI_WORK/home

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Runs the README's test command, with a browser.
+# Runs the README's complete test command, with a browser.
 source .ci/common.sh
 
 need_browser || true

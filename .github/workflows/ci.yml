@@ -21,7 +21,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        stage: [lint, tests, student, reports, fairness, bugs, instructor, builder, cluster, website]
+        stage: [lint, tests, student, labs, reports, fairness, bugs, instructor, builder, cluster, website]
     steps:
       - uses: actions/checkout@v6
         with:
@@ -42,7 +42,8 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        stage: [tests, student, reports, fairness, bugs, instructor, cluster, website, journey, portability, toolchain]
+        stage:
+          [tests, labs, reports, fairness, bugs, instructor, cluster, website, journey, portability, toolchain]
     steps:
       - uses: actions/checkout@v6
         with:
@@ -59,7 +60,7 @@ jobs:
       # The checkout belongs to the runner's user, and not to the container's.
       - run: git config --global --add safe.directory "$PWD"
       - run: swift --version
-      - run: swift test
+      - run: RAFTLABS_TOOLS=1 swift test
       - run: swift run lab test all --reference
       - run: .ci/run toolchain
       - run: swift run lab start 1
@@ -75,7 +76,7 @@ jobs:
     steps:
       - uses: actions/checkout@v6
       - run: swift --version
-      - run: swift test
+      - run: RAFTLABS_TOOLS=1 swift test
       - run: swift run lab test 1 --reference
       # The untouched lab fails. Unlike the reference solution, it is built with coverage counters.
       - run: (swift run lab test 1 || true) | grep "Fill hole 1.1 first"

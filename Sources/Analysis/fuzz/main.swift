@@ -8,7 +8,8 @@ import Console
 
 let help = String(decoding: PackageResources.help_txt, as: UTF8.self).trimmed
 Program(name: "fuzz", help: help).run { commandLine, terminal in
-  let arguments = try Arguments(commandLine, of: "fuzz", values: ["--inputs", "--seed"], help: "swift run fuzz --help")
+  let arguments = try Arguments(
+    commandLine, of: "fuzz", values: ["--inputs", "--seed"], help: "RAFTLABS_TOOLS=1 swift run fuzz --help")
   try arguments.rejectOperands(after: 0)
   let inputs: UInt64 = try arguments.number("--inputs", atLeast: 1) ?? 1_000_000
   let seed: UInt64 = try arguments.number("--seed", atLeast: 0) ?? 1

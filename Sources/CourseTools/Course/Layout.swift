@@ -22,7 +22,7 @@ package enum Layout {
     "Runtime": ["Cluster", "FileDisk", "RaftCluster", "RaftTesting", "raft", "visits"],
     "Simulation": [
       "Simulator", "Checkers", "Linearizability", "Schedules", "ScheduleSearch", "StoreHistory", "Playground",
-      "LessonPlaygrounds", "AuditRules", "Challenges",
+      "LessonPlaygrounds", "AuditRules", "Challenges", "Properties",
     ],
     "Support": ["Bytes", "Holes", "Wire", "Console", "Digest", "SuiteProtocol"],
     "Visualization": ["demo", "quiz", "book", "TerminalPlayer", "ServerTable", "Viewer", "WebAssembly"],

@@ -1,3 +1,5 @@
+@_exported import Properties
+
 /// The rule that a check belongs to, and why the course asks for it.
 ///
 /// A check only starts an inquiry. The test harness decides from the run what its failure means; see `Verdict.swift` in

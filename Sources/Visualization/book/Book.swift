@@ -27,6 +27,7 @@ struct Book {
   private static let supportingModules: [(module: String, title: String)] = [
     ("Classroom", SiteBar.classroom.title),
     ("Vocabulary", "Core types"), ("Simulator", "The simulator"), ("Checkers", "The rule checkers"),
+    ("Properties", "The names of the rules"),
     ("Linearizability", "The linearizability checker"), ("FileDisk", "File storage"), ("Wire", "The wire format"),
     ("Cluster", "The networked server"),
   ]
@@ -113,7 +114,9 @@ struct Book {
   }
 
   /// Returns all files of the site, starting with the front page. Without servers, the playground plays recordings.
-  func pages(with servers: LiveServers? = nil) throws -> [SitePage] {
+  ///
+  /// - Parameter progress: receives the title of each part as it begins.
+  func pages(with servers: LiveServers? = nil, progress: (String) -> Void = { _ in }) throws -> [SitePage] {
     let challenges = ChallengesPage(files: challengeFiles, liveLessons: servers?.lessons.map(\.number) ?? [])
     let runs = try RunPages(
       in: checkout, lessons: lessons, bugIndexes: bugIndexes, code: scenarioCode, notes: notes, servers: servers,
@@ -122,7 +125,8 @@ struct Book {
       try HuntPage(lesson: lesson, bugIndex: bugIndex, markdown: markdown, in: checkout)
     }
     let chapters = lessons.enumerated().flatMap { index, lesson in
-      chapter(at: index, bugIndex: bugIndexes[index], runs: runs, challenges: challenges)
+      progress(lesson.title)
+      return chapter(at: index, bugIndex: bugIndexes[index], runs: runs, challenges: challenges)
         + hunts.filter { $0.lesson == lesson }.map(\.article)
     }
     let rules = RulePage(rules: Rule.all, markdown: markdown, lessons: Array(zip(solutions, bugIndexes))).article
@@ -131,7 +135,10 @@ struct Book {
       lessons: lessons, groups: groups, sources: supportingPages, checkout: checkout, repository: repository)
     var guides = groups.flatMap(\.articles)
     let opening = guides.firstIndex { $0.name == FrontPage.foundations }.map { [guides.remove(at: $0)] } ?? []
-    let sources = supportingPages.map { article(of: $0, runs: runs) }
+    let sources = supportingPages.map { page in
+      progress(page.title)
+      return article(of: page, runs: runs)
+    }
     let rest = opening + chapters + [challenges.article] + guides + sources
     let order = [SiteBar.home, SiteBar.tour] + rest.map { SiteLink(address: $0.name, title: $0.title) }
     let layout = ArticleLayout(bar: SiteBar(lessons: lessons, in: checkout), readingOrder: order)

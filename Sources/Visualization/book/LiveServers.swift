@@ -19,7 +19,7 @@ extension LiveServers {
     } else if (try? checkout.makeFolder(".build")) == nil {
       reason = "the checkout is read-only."
     } else {
-      terminal.printStatus("Building the playground's servers, which takes a few minutes (--recorded skips this) …")
+      terminal.printStatus("Building the playground's servers, which takes about two minutes (--recorded skips this) …")
       var servers = try ServersModule(of: lessons, from: .reference, in: checkout)
       // Every reader downloads this module.
       servers.isOptimized = true

@@ -1,5 +1,5 @@
-import Checkers
 import Console
+import Properties
 
 /// A rule that the tests check, and its location on the rule page.
 struct Rule {

@@ -28,6 +28,7 @@ Program(name: "lab", help: help).run { commandLine, terminal in
     return ExitCode(isSuccess: true)
   }
   let folder = arguments.operands.first ?? ".build/lab/book"
+  terminal.printStatus("Reading the notes and the source code …")
   let book = try Book(of: context.checkout, repository: Repository(in: ProcessInfo.processInfo.environment))
   let scenarios = try ScenarioFile.all(of: context.checkout, skip: { terminal.printStatus($0) })
   for scenario in scenarios where scenario.recording == nil {
@@ -43,7 +44,9 @@ Program(name: "lab", help: help).run { commandLine, terminal in
       """)
   }
   let servers = arguments.has("--recorded") ? nil : try LiveServers(in: context.checkout, terminal: terminal)
-  let pages = try book.pages(with: servers)
+  terminal.printStatus("Generating the pages …")
+  let pages = try book.pages(with: servers) { terminal.progress("  \($0)") }
+  terminal.endProgress()
   let links = SiteLinks(of: pages)
   for warning in links.warnings { terminal.printStatus(warning) }
   guard links.broken.isEmpty else { throw CommandError.failed(links.broken.joined(separator: "\n")) }

@@ -249,7 +249,7 @@ struct BookTests {
 
   @Test("the rule page lists every rule")
   func rules() throws {
-    let sources = try Checkout.repository.sources(in: "Sources/Simulation/Checkers").map(\.text).joined()
+    let sources = try Checkout.repository.sources(in: "Sources/Simulation/Properties").map(\.text).joined()
     #expect(sources.matches(of: /static let \w+ = Property\(/).count == Property.all.count)
     #expect(Set(Property.all.map(\.name)).count == Property.all.count)
   }

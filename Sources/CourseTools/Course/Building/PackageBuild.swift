@@ -15,10 +15,12 @@ package struct PackageBuild: Sendable {
     toolchain = try Toolchain.find()
   }
 
-  /// The environment of this process without the course's own variables, except those that apply to every build.
+  /// The environment of this process without the course's own variables, except those that apply to every build. It
+  /// makes the manifest declare the tools.
   package static var inheritedEnvironment: [String: String] {
     let kept = ["RAFTLABS_TIME_LIMIT", "RAFTLABS_STRICT"]
     return ProcessInfo.processInfo.environment.filter { !$0.key.hasPrefix("RAFTLABS_") || kept.contains($0.key) }
+      .merging(["RAFTLABS_TOOLS": "1"]) { $1 }
   }
 
   /// The options that `swift build` and `swift test` share.

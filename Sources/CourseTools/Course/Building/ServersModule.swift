@@ -15,7 +15,7 @@ package struct ServersModule {
   private let own: [Lesson]
   private let checkout: Checkout
   private let folder: URL
-  /// Whether to optimize for size. The module shrinks to a quarter, but takes about three times as long to build.
+  /// Whether to optimize for size. The module shrinks to less than half, but takes longer to build.
   package var isOptimized = false
   /// Whether to include the faulty servers of the lessons' challenges, which need the reference solutions.
   package var includesChallenges = false
@@ -26,7 +26,7 @@ package struct ServersModule {
   }
   /// The modules that do not depend on a lesson, in dependency order.
   private static let supportModules = [
-    "Vocabulary", "Bytes", "Holes", "Simulator", "Linearizability", "Checkers", "Playground",
+    "Vocabulary", "Bytes", "Holes", "Simulator", "Linearizability", "Properties", "Checkers", "Playground",
   ]
   private static let playgrounds = Layout.folder(of: "LessonPlaygrounds")
   private static let script = "\(Layout.folder(of: "WebAssembly"))/build"
@@ -76,7 +76,9 @@ package struct ServersModule {
     let shared = ["WebAssembly/Exports", "LessonPlayground", "StorePresentation", "SlotPresentation"].map {
       "\(Self.playgrounds)/\($0).swift"
     }
-    let flags = (isOptimized ? ",-Osize" : "") + (includesChallenges ? ",-DCHALLENGES" : "")
+    // LLVM's passes do most of the shrinking. Swift's own would more than double the time, to save another fifth.
+    let optimization = ",-Osize,-Xfrontend,-disable-sil-perf-optzns"
+    let flags = (isOptimized ? optimization : "") + (includesChallenges ? ",-DCHALLENGES" : "")
     let servers = "Servers=\(shared.joined(separator: ","))\(entries.joined())\(flags)"
     func provided(_ names: [String]) -> [String] { names.map { "\($0)=\(Layout.folder(of: $0))" } }
     let history = needed.contains { $0.name == "KeyValue" } ? ["StoreHistory"] : []

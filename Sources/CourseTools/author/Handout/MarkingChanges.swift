@@ -10,7 +10,7 @@ struct MarkingChanges {
 
   /// The code that runs and marks the tests of every lab.
   private static let harness =
-    ["Simulator", "Checkers", "Schedules", "AuditRules", "Linearizability", "StoreHistory"].map {
+    ["Simulator", "Properties", "Checkers", "Schedules", "AuditRules", "Linearizability", "StoreHistory"].map {
       Layout.folder(of: $0) + "/"
     }
     + ["Tests/LabSuite/", "Tests/SafetyScenarios/", Layout.folder(of: "Course") + "/Suite/Mark.swift"]

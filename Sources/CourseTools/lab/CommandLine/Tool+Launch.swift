@@ -46,19 +46,22 @@ extension Tool {
   /// Builds the tool. If the student's code does not compile, prints the errors and returns nil.
   private func build(with selection: LessonSelection?, in context: Context) throws -> URL? {
     let terminal = context.terminal
+    let usesStudentCode = selection?.own.isEmpty == false
     let folder = try BuildFolder(
-      scratch(for: context.checkout, usesStudentCode: selection?.own.isEmpty == false),
+      scratch(for: context.checkout, usesStudentCode: usesStudentCode),
       configuration: isOptimized ? .release : .debug, selecting: .selected(), of: .find())
     let build = try PackageBuild(
       of: context.checkout.root, in: folder, environment: environment(for: selection, in: context.checkout))
     return try FolderLock.withLock(folder.root, on: terminal) {
+      let stamp = usesStudentCode ? nil : ProgramStamp(of: target, in: build)
+      if stamp?.isCurrent == true { return folder.program(target) }
       terminal.printStatus("Building \(target) …")
       let product = ["--product", target]
       // A server spends much of its time in runtime calls, which are slower through a shared library.
       let errors =
         try isOptimized ? build.runLinkingStatically(product, on: terminal) : build.run(product, on: terminal)
       try errors?.requireEvidence(against: selection?.own ?? [], in: context.checkout)
-      if let errors { try terminal.printLine(errors.summary) }
+      if let errors { try terminal.printLine(errors.summary) } else { try stamp?.record() }
       return errors == nil ? folder.program(target) : nil
     }
   }
@@ -67,7 +70,7 @@ extension Tool {
   /// others share the simulator with the suites, or else `Course` with `lab`. A read-only checkout builds in the user's
   /// cache folder.
   private func scratch(for checkout: Checkout, usesStudentCode: Bool) throws -> URL {
-    let shared = needsLessons || self == .book ? BuildFolder.lessons : ".build"
+    let shared = needsLessons ? BuildFolder.lessons : ".build"
     let path = isOptimized ? ".build/lab/programs\(usesStudentCode ? "-mine" : "")" : shared
     if let folder = try? checkout.makeFolder(path) { return folder }
     let caches = FileManager.default.urls(for: .cachesDirectory, in: .userDomainMask)

@@ -19,7 +19,7 @@ struct EditCommand: Command {
   }
 
   private var paragraphs: [String] {
-    guard let lesson else { return ["Your editor and `swift test` now use the whole package."] }
+    guard let lesson else { return ["Your editor and `swift test` now use the reference solutions."] }
     return [
       "Your editor and `swift test` now use your files in \(lesson.labFolder), and only this lab's tests. Open the"
         + " course folder in VS Code, or Package.swift in Xcode.",

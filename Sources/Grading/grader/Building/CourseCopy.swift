@@ -8,7 +8,7 @@ struct CourseCopy: Sendable {
     [
       "Vocabulary", "Bytes", "Holes", "Simulator", "Linearizability", "Checkers", "Playground", "ServerTable",
       "TerminalPlayer", "Schedules", "StoreHistory", "Wire", "SuiteProtocol", "ServerHost", "RemoteServer", "Console",
-      "AuditRules",
+      "AuditRules", "Properties",
     ].map(Layout.folder) + ["Tests/LabSuite", "Tests/SafetyScenarios"]
 
   /// The lessons that are graded.

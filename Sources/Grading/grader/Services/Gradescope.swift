@@ -20,7 +20,7 @@ enum Gradescope {
 
     # Build the grader, and grade once so that later runs can reuse the tests.
     cd /autograder/course
-    PATH="/autograder/swift/usr/bin:$PATH" swift build --build-system native --product grader
+    PATH="/autograder/swift/usr/bin:$PATH" RAFTLABS_TOOLS=1 swift build --build-system native --product grader
     first=$(mktemp -d)
     mkdir "$first/submission"
     cp -r Labs "$first/submission"

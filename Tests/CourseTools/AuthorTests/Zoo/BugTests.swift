@@ -50,7 +50,7 @@ struct BugTests {
   func namesKnownRules(lesson: Lesson) throws {
     let checkout = Checkout.repository
     var knownRules: Set = ["Trap", "Exit", "Termination"]
-    for folder in ["Sources/Simulation/Checkers", "Tests/LabSuite"] {
+    for folder in ["Sources/Simulation/Properties", "Tests/LabSuite"] {
       for file in checkout.swiftFiles(in: folder) {
         knownRules.formUnion(
           try checkout.text(of: "\(folder)/\(file)").matches(of: /Property\(\s*"([^"]+)"/).map { String($0.1) })

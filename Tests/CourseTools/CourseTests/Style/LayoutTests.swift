@@ -22,13 +22,15 @@ struct LayoutTests {
   private let checkout = Checkout.repository
 
   /// Runs `swift package COMMAND` with a build folder of its own.
-  private func swiftPackage(_ command: String, in package: Checkout) throws -> (succeeded: Bool, output: String) {
+  private func swiftPackage(
+    _ command: String, in package: Checkout, environment: [String: String] = PackageBuild.inheritedEnvironment
+  ) throws -> (succeeded: Bool, output: String) {
     try withCheckout(of: []) { scratch in
       let options = ["--package-path", package.root.path, "--scratch-path", scratch.url("build").path]
       let log = scratch.url("log")
       let child = ChildProcess(
         program: try Toolchain.find().swift, arguments: ["package"] + options + [command],
-        environment: PackageBuild.inheritedEnvironment, output: command == "describe" ? .file(log) : .stdoutFile(log))
+        environment: environment, output: command == "describe" ? .file(log) : .stdoutFile(log))
       return (try child.run() == .exited(0), try scratch.text(of: "log"))
     }
   }
@@ -63,6 +65,24 @@ struct LayoutTests {
     }
     #expect(orphanedFiles == [], "these files belong to no target")
     #expect(checkout.courseVersion == .current)
+  }
+
+  @Test("by default, the manifest declares the labs' suites and the published products, but no other tool")
+  func defaultTargets() throws {
+    func targets(with variables: [String: String]) throws -> Set<String> {
+      var environment = PackageBuild.inheritedEnvironment.filter { !$0.key.hasPrefix("RAFTLABS_") }
+      // This overrides a lab that `lab edit` has selected.
+      environment["RAFTLABS_MINE"] = ""
+      let json = try swiftPackage("dump-package", in: checkout, environment: environment.merging(variables) { $1 })
+      return Set(try JSONDecoder().decode(Manifest.self, from: Data(json.output.utf8)).targets.map(\.name))
+    }
+    let declared = try targets(with: [:])
+    let published = ["lab", "raft", "history", "visits", "RaftCluster", "RaftTesting", "JournalRules", "ShardRules"]
+    #expect(declared.isSuperset(of: Lesson.all.map(\.testTarget) + published))
+    #expect(declared.filter { $0.hasSuffix("Tests") } == [])
+    #expect(declared.isDisjoint(with: ["Search", "grader", "author", "book", "demo", "quiz", "bench", "submission-1"]))
+    // The generated files name this command, which would do nothing without the tests that write them.
+    #expect(try targets(with: ["RAFTLABS_TELL": "1"]).contains("ScenarioTests"))
   }
 
   @Test("every source file is in a folder of the table")

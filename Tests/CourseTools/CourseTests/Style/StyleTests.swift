@@ -29,7 +29,7 @@ struct StyleTests {
   func embeddedSwift() throws {
     let unsupported = [#"\."#, " as? ", " as! ", ": any ", "> any ", "[any ", "(any ", ".merge(", ".merging("]
     let modules =
-      ["Vocabulary", "Bytes", "Holes", "Simulator", "Checkers", "Playground"]
+      ["Vocabulary", "Bytes", "Holes", "Simulator", "Properties", "Checkers", "Playground"]
       + Lesson.all.flatMap { [$0.name] + $0.modules }
     for (path, text) in try modules.flatMap({ try checkout.sources(in: Layout.folder(of: $0)) }) {
       let code = text.lines.filter { !$0.trimmed.hasPrefix("//") }.joined(separator: "\n")
@@ -59,7 +59,8 @@ private enum Layers {
     "Holes": ["Synchronization"],
     "AuditRules": ["Checkers", "Simulator", "Vocabulary"],
     "Simulator": ["Vocabulary", "Bytes", "Synchronization"],
-    "Checkers": ["Linearizability", "Simulator", "Vocabulary", "Synchronization"],
+    "Properties": [],
+    "Checkers": ["Linearizability", "Properties", "Simulator", "Vocabulary", "Synchronization"],
   ]) { imports, lesson in
     // A lesson's `stack` is the lesson and its prerequisites, and its `libraries` are the provided modules that it
     // introduces.

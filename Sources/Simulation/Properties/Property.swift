@@ -1,3 +1,8 @@
+// The Properties module names and describes the rules that the checkers enforce. Importing Checkers imports it too. It
+// is separate so that the website can list the rules without compiling the simulator.
+//
+// Start with `Property` below. The other files have the rules of later lessons, and Property+All.swift lists them all.
+
 /// A rule that must hold in every run. Failure reports name the rule that was violated.
 public struct Property: Hashable, Sendable {
   /// Why the course has a rule. What a failure means depends on the individual `Check`.
