@@ -288,8 +288,11 @@ struct Environment {
   let extraTargets = Self.words(in: "RAFTLABS_ALSO")
   let variant = Self.words(in: "RAFTLABS_VARIANT")
   let excludedFiles = Self.words(in: "RAFTLABS_EXCLUDE", separator: "\n")
-  /// Whether to declare every target. `RAFTLABS_TELL` needs them too, because the tools' tests write generated files.
-  let hasTools = ["RAFTLABS_TOOLS", "RAFTLABS_TELL"].contains { Context.environment[$0] == "1" }
+  /// Whether to declare every target. A setting of the tools' tests implies this, or it would silently do nothing.
+  let hasTools = [
+    "RAFTLABS_TOOLS", "RAFTLABS_TELL", "RAFTLABS_FULL_SIZE", "RAFTLABS_BROWSER", "RAFTLABS_HOSTILE",
+    "RAFTLABS_PLAY_PAGE", "RAFTLABS_SITE", "RAFTLABS_HISTORIES",
+  ].contains { !["", "0"].contains(Context.environment[$0] ?? "") }
   let isStrict = Context.environment["RAFTLABS_STRICT"] == "1"
 
   var isJudge: Bool { variant.contains("judge") }

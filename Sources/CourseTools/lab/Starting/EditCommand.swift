@@ -7,7 +7,7 @@ struct EditCommand: Command {
   static let example = "edit 1"
   static let purpose = "set up VS Code or Xcode for your code in lesson 1"
 
-  /// Nil to switch back to the whole package.
+  /// Nil to switch back to the reference solutions.
   let lesson: Lesson?
 
   func run(in context: Context) throws -> Bool {
@@ -23,7 +23,7 @@ struct EditCommand: Command {
     return [
       "Your editor and `swift test` now use your files in \(lesson.labFolder), and only this lab's tests. Open the"
         + " course folder in VS Code, or Package.swift in Xcode.",
-      "The setting is one line in Package.swift. It follows you when you start another lab. To get the whole package"
+      "The setting is one line in Package.swift. It follows you when you start another lab. To get the solutions"
         + " back, run `swift run lab edit --off`.",
     ]
   }
@@ -43,7 +43,7 @@ extension EditCommand {
     one line in Package.swift, so that the package consists of your files for that lab, its tests and `lab`. From then on,
     `swift test` tests that lab, and `lab start` switches to the lab that you start. Other `lab` commands are unaffected.
 
-      --off            switch back to the whole package
+      --off            switch back to the reference solutions
 
     Examples:
       swift run lab edit 1

@@ -9,7 +9,7 @@ import Testing
 
 /// Grades all hostile submissions in one batch, as an instructor would, and checks the report of each.
 ///
-/// This builds the lab about fifty times, so it runs only on request: `RAFTLABS_TOOLS=1 RAFTLABS_HOSTILE=1 swift test --filter
+/// This builds the lab about fifty times, so it runs only on request: `RAFTLABS_HOSTILE=1 swift test --filter
 /// HostileTests`. A list of names selects a subset, as in `RAFTLABS_HOSTILE=network,bomb`.
 @Suite(
   "Hostile submissions", .deadline(minutes: 60),
